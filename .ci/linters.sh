@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 failed=0
 option=${1:-}
-templates=tooling/templates/files
+templates=tooling/tester/languages/templates/files
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
@@ -26,5 +26,5 @@ list_files() {
 
 # Writes the nodes of `glomers new --empty`. Arguments: the language, and a path in which % stands for the workload.
 write_empty_nodes() {
-  PATH=$PWD/node_modules/.bin:$PATH node tooling/workbench/scripts/write-empty-nodes.ts "$@"
+  PATH=$PWD/node_modules/.bin:$PATH node tooling/tester/cli/scripts/write-empty-nodes.ts "$@"
 }

@@ -6,9 +6,9 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
-bin=$PWD/tooling/workbench/dist/bin.js
+bin=$PWD/tooling/tester/cli/dist/bin.js
 if [[ ! -f $bin ]]; then
   sh .ci/pnpm install --frozen-lockfile >&2
-  sh .ci/pnpm exec turbo run build --filter=@gossip-glomers/workbench --output-logs=errors-only >&2
+  sh .ci/pnpm exec turbo run build --filter=@gossip-glomers/cli --output-logs=errors-only >&2
 fi
 printf '%s' "$bin"

@@ -65,13 +65,13 @@ jobs:
         uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: ~/.cache/glomers/maelstrom
-          key: maelstrom-release-${{ hashFiles('tooling/maelstrom/src/release.ts') }}
+          key: maelstrom-release-${{ hashFiles('tooling/tester/core/maelstrom/src/release.ts') }}
       - run: pnpm install --frozen-lockfile
-      - run: pnpm exec turbo run build --filter=@gossip-glomers/workbench
+      - run: pnpm exec turbo run build --filter=@gossip-glomers/cli
       - name: Install Maelstrom, gnuplot and Graphviz
         run: |
           bash .github/actions/maelstrom/maelstrom.sh packages
-          node tooling/workbench/dist/bin.js maelstrom install
+          node tooling/tester/cli/dist/bin.js maelstrom install
       - name: Run the challenges
         # A step that times out fails, so its runs are uploaded. A job that times out is cancelled.
         timeout-minutes: 25

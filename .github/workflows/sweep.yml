@@ -82,4 +82,4 @@ jobs:
           pattern: sweep-*
           path: found
       - name: Summarise the failures
-        run: bash .github/actions/sweep/summarise.sh tooling/workbench/dist/bin.js found
+        run: bash .github/actions/sweep/summarise.sh tooling/tester/cli/dist/bin.js found

@@ -92,7 +92,7 @@ cache_folder() {
 
 # The key contains the archive's checksum, so it identifies the cached content.
 cache_key() {
-  local release=$repository/tooling/maelstrom/src/release.ts version=$INPUT_VERSION sha256=$INPUT_SHA256
+  local release=$repository/tooling/tester/core/maelstrom/src/release.ts version=$INPUT_VERSION sha256=$INPUT_SHA256
   version=${version:-$(read_quoted_value version "$release")}
   if [[ -z $sha256 ]]; then
     sha256=$(sed -n "/version: \"$version\"/,/sha256/s/^.*sha256: \"\([0-9a-f]*\)\".*$/\1/p" "$release" | head -n 1)

@@ -1,4 +1,4 @@
-import { converse } from "@gossip-glomers/scenarios/converse";
+import { converse } from "@gossip-glomers/fault-scenarios/converse";
 import { expect, test } from "vitest";
 
 const BIN = new URL("../dist/bin.js", import.meta.url);

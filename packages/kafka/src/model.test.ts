@@ -1,5 +1,5 @@
 /** Plays random scenarios, and checks every reply against the model in `test/model.ts`. */
-import { checkScenarios } from "@gossip-glomers/scenarios";
+import { checkScenarios } from "@gossip-glomers/fault-scenarios";
 import { test } from "vitest";
 import { Model } from "../test/model.ts";
 import { play } from "../test/play.ts";

@@ -1,5 +1,5 @@
+import { anySeed, checkScenarios } from "@gossip-glomers/fault-scenarios";
 import type { Json } from "@gossip-glomers/protocol";
-import { anySeed, checkScenarios } from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {

@@ -1,6 +1,5 @@
 /** Draws the scenarios of `model.test.ts`: a store, options, a faulty network, and a sequence of calls. */
 import { isDeepStrictEqual } from "node:util";
-import type { Json } from "@gossip-glomers/protocol";
 import {
   anyJson,
   anySeed,
@@ -8,7 +7,8 @@ import {
   type Fault,
   listNodeIds,
   type Scenario,
-} from "@gossip-glomers/scenarios";
+} from "@gossip-glomers/fault-scenarios";
+import type { Json } from "@gossip-glomers/protocol";
 import fc from "fast-check";
 import type { ClientOptions } from "../src/index.ts";
 import type { LostStates } from "../src/testing/index.ts";

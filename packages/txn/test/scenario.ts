@@ -1,6 +1,5 @@
 /** Draws the scenarios of `model.test.ts`: options, a faulty network, and a sequence of events. */
 
-import type { Json, TxnRwRegisterRequest } from "@gossip-glomers/protocol";
 import {
   anyJson,
   drawCut,
@@ -8,7 +7,8 @@ import {
   type Fault,
   listNodeIds,
   type Scenario,
-} from "@gossip-glomers/scenarios";
+} from "@gossip-glomers/fault-scenarios";
+import type { Json, TxnRwRegisterRequest } from "@gossip-glomers/protocol";
 import fc from "fast-check";
 
 export type Txn = TxnRwRegisterRequest["txn"];

@@ -131,7 +131,7 @@ test("an installation that the environment names is neither cached nor installed
 
 test("by default, the action uses the workbench of its own checkout", async () => {
   await runStep("prepare", { INPUT_ROWS: "1", INPUT_WORKBENCH: "" });
-  expect(readOutputs().workbench).toBe(join(root, "tooling/workbench/dist/bin.js"));
+  expect(readOutputs().workbench).toBe(join(root, "tooling/tester/cli/dist/bin.js"));
 });
 
 test("a checkout that is not built yet is built from its own sources", async () => {
@@ -145,8 +145,8 @@ test("a checkout that is not built yet is built from its own sources", async () 
     env: { PATH: `${join(folder, "bin")}:${process.env.PATH}` },
   });
   expect(result.output).toMatch(/npx -y pnpm@12\.\d+\.\d+ install --frozen-lockfile/);
-  expect(result.output).toContain("turbo run build --filter=@gossip-glomers/workbench");
-  expect(result.stdout).toBe(join(checkout, "tooling/workbench/dist/bin.js"));
+  expect(result.output).toContain("turbo run build --filter=@gossip-glomers/cli");
+  expect(result.stdout).toBe(join(checkout, "tooling/tester/cli/dist/bin.js"));
 });
 
 test.each([

@@ -41,5 +41,5 @@ test("the references to the library's Node include every solution, and the tooli
   const files = await locate("references", "packages/protocol/src/node/node.ts", "Node {");
   const folders = files.map((file) => file.split("/", 2).join("/"));
   const solutions = listSolutions(root).map(({ folder }) => relative(root, folder));
-  expect(folders).toEqual(expect.arrayContaining([...solutions, "tooling/engine"]));
+  expect(folders).toEqual(expect.arrayContaining([...solutions, "tooling/tester/core/engine"]));
 });

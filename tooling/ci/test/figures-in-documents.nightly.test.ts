@@ -4,8 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { SimulatedRun } from "@gossip-glomers/cli/simulate";
 import { root } from "@gossip-glomers/site/documents";
-import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
 import { BROADCAST, COMPARISONS, formatRow, KAFKA_LOAD } from "./figures/designs.ts";
 import { drawFailover } from "./figures/failover.ts";

@@ -73,9 +73,9 @@ test("Maelstrom runs again for a change to a bin or to the CLI's code, and not f
   }
   const first = await hashAfter("true");
   expect(first).toBeDefined();
-  expect(await hashAfter("echo More. >>tooling/templates/files/go/guide.md")).toBe(first);
+  expect(await hashAfter("echo More. >>tooling/tester/languages/templates/files/go/guide.md")).toBe(first);
   const second = await hashAfter("echo 'process.title = \"a\";' >>packages/echo/src/bin.ts");
-  const third = await hashAfter("echo 'process.title = \"a\";' >>tooling/workbench/src/bin.ts");
+  const third = await hashAfter("echo 'process.title = \"a\";' >>tooling/tester/cli/src/bin.ts");
   expect(new Set([first, second, third]).size).toBe(3);
 });
 

@@ -10,11 +10,11 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from "node:os";
 import { join, relative, sep } from "node:path";
 import { CHECKER_CORPUS } from "@gossip-glomers/checkers/testing";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
-import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { skipPagesOfValidRuns } from "@gossip-glomers/cli/testing/skip-pages";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { canTest } from "@gossip-glomers/host/testing/languages";
 import { listSolutions } from "@gossip-glomers/release/published";
 import { type Document, root } from "@gossip-glomers/site/documents";
-import { skipPagesOfValidRuns } from "@gossip-glomers/workbench/testing/skip-pages";
 import { afterAll, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
 import { listPages } from "./page-tasks.ts";
@@ -70,7 +70,7 @@ export function createReadersProject(): Project {
     GLOMERS_TEST_FORBID_REAL_TIME: undefined,
     XDG_STATE_HOME: join(scratch, "state"),
     PATH: `${bins}:${process.env.PATH}`,
-    GLOMERS_MAELSTROM: join(root, "tooling/workbench/test/fixtures/stand-in-maelstrom.mjs"),
+    GLOMERS_MAELSTROM: join(root, "tooling/tester/cli/test/fixtures/stand-in-maelstrom.mjs"),
     STAND_IN_REPLAY: JSON.stringify(
       Object.fromEntries(Object.entries(replayed).map(([name, run]) => [name, join(CHECKER_CORPUS, run)])),
     ),

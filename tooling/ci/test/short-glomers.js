@@ -34,4 +34,4 @@ process.argv.splice(
   ...shorteningFlags(),
   ...programArguments,
 );
-await import(new URL("dist/bin.js", import.meta.resolve("@gossip-glomers/workbench/package.json")).href);
+await import(new URL("dist/bin.js", import.meta.resolve("@gossip-glomers/cli/package.json")).href);

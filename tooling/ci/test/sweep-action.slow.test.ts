@@ -11,7 +11,7 @@ const scratch = mkdtempSync(join(tmpdir(), "sweep-action-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 writeFileSync(join(scratch, "node"), '#!/bin/sh\necho "$*"\nexit "$CODE"\n', { mode: 0o755 });
 
-const workbench = join(root, "tooling/workbench/dist/bin.js");
+const workbench = join(root, "tooling/tester/cli/dist/bin.js");
 
 /** Runs a script of the action. `written` is what it wrote to the step's outputs or the job's summary. */
 function runScript(name: string, args: readonly string[], nodeExitCode: number) {

@@ -10,8 +10,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { runInProcess } from "@gossip-glomers/cli/testing/in-process";
 import { root } from "@gossip-glomers/site/documents";
-import { runInProcess } from "@gossip-glomers/workbench/testing/in-process";
 import { vi } from "vitest";
 
 const INSTALLATION = join(root, "tooling/glomers/dist");

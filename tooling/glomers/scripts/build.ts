@@ -44,7 +44,7 @@ for (const { folder, manifest, outputPath } of solutions) {
   writeFileSync(`dist/${outputPath}/package.json`, JSON.stringify({ name, version, type, bin, main }));
 }
 cpSync(join(import.meta.dirname, "../../../glomers.json"), "dist/glomers.json");
-const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
+const workbench = join(nodeModules, "@gossip-glomers/cli/dist");
 // Add the page to the workbench's build, because the tests of `play` run that build.
 cpSync(
   new URL(import.meta.resolve("@gossip-glomers/playground/page")),

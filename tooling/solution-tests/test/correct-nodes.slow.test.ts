@@ -4,13 +4,6 @@
  */
 
 import { server as broadcast } from "@gossip-glomers/broadcast";
-import { server as echo } from "@gossip-glomers/echo";
-import { buildTestCommand, parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
-import { server as gCounter } from "@gossip-glomers/g-counter";
-import { server as kafka } from "@gossip-glomers/kafka";
-import type { Node } from "@gossip-glomers/protocol";
-import { server as txn } from "@gossip-glomers/txn";
-import { server as uniqueIds } from "@gossip-glomers/unique-ids";
 import {
   createBuiltInTest,
   failureCause,
@@ -20,7 +13,14 @@ import {
   SWEEP_FAULTS,
   Swarm,
   type SweepFault,
-} from "@gossip-glomers/workbench/testing/internals";
+} from "@gossip-glomers/cli/testing/internals";
+import { server as echo } from "@gossip-glomers/echo";
+import { buildTestCommand, parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
+import { server as gCounter } from "@gossip-glomers/g-counter";
+import { server as kafka } from "@gossip-glomers/kafka";
+import type { Node } from "@gossip-glomers/protocol";
+import { server as txn } from "@gossip-glomers/txn";
+import { server as uniqueIds } from "@gossip-glomers/unique-ids";
 import { expect, test } from "vitest";
 
 type Server = (node: Node) => void;

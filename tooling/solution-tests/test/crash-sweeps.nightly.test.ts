@@ -4,7 +4,7 @@
  */
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { simulate } from "@gossip-glomers/workbench/simulate";
+import { simulate } from "@gossip-glomers/cli/simulate";
 import { beforeEach, describe, test } from "vitest";
 import { muteWarnings } from "./mute-warnings.ts";
 

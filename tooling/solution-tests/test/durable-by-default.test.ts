@@ -1,9 +1,9 @@
 /** One short run for each solution that stores data. The `crashes.slow.test.ts` files try many more. */
 import { server as broadcast } from "@gossip-glomers/broadcast";
+import { simulate } from "@gossip-glomers/cli/simulate";
 import { server as gCounter } from "@gossip-glomers/g-counter";
 import { server as kafka } from "@gossip-glomers/kafka";
 import { server as txn } from "@gossip-glomers/txn";
-import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
 
 test.each([

@@ -1,4 +1,4 @@
-import { withBatchLimit } from "@gossip-glomers/scenarios/backlogs";
+import { withBatchLimit } from "@gossip-glomers/fault-scenarios/backlogs";
 import { expect, test } from "vitest";
 import { createCluster, createLogCluster, type LogCluster } from "../../test/log-cluster.ts";
 import { BatchBudget } from "../batch-budget.ts";

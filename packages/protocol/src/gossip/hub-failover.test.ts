@@ -1,4 +1,4 @@
-import { listNodeIds } from "@gossip-glomers/scenarios";
+import { listNodeIds } from "@gossip-glomers/fault-scenarios";
 import { expect, test } from "vitest";
 import { createLogCluster, type LogCluster } from "../../test/log-cluster.ts";
 import { probe } from "../testing/index.ts";

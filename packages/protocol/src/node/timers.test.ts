@@ -1,4 +1,4 @@
-import { anySeed } from "@gossip-glomers/scenarios";
+import { anySeed } from "@gossip-glomers/fault-scenarios";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { message } from "../definition.ts";

@@ -1,4 +1,4 @@
-import { anySeed } from "@gossip-glomers/scenarios";
+import { anySeed } from "@gossip-glomers/fault-scenarios";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Definition, message } from "../definition.ts";

@@ -1,7 +1,8 @@
 /** The rules of the example Raft that the random faults of `model.test.ts` seldom reach. */
+
+import { anySeed, checkScenarios } from "@gossip-glomers/fault-scenarios";
 import { kafka, linKvWorkload, type Node, txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
-import { anySeed, checkScenarios } from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { serveKafka } from "../../examples/raft/kafka.ts";

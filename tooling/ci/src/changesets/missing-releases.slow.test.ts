@@ -74,7 +74,7 @@ test("a fix to a solution needs a release of glomers, and one changeset gives bo
 });
 
 test("a change to a private package needs only a changeset for glomers", async () => {
-  change("tooling/checkers/src/verdict.ts");
+  change("tooling/tester/core/checkers/src/verdict.ts");
   expect(await listMissing()).toEqual(["glomers"]);
   addChangeset("glomers");
   expect(await listMissing()).toEqual([]);
@@ -85,7 +85,7 @@ test("a changeset for glomers appears once in its changelog, and the CLI gets th
   makeVersionsIn(copy);
   const changelog = readFileSync(join(copy, "tooling/glomers/CHANGELOG.md"), "utf8");
   expect(changelog.match(/Fix a bug/g)).toHaveLength(1);
-  expect(readManifest(join(copy, "tooling/workbench/package.json")).version).toBe("1.0.1");
+  expect(readManifest(join(copy, "tooling/tester/cli/package.json")).version).toBe("1.0.1");
 });
 
 test("correcting a changelog does not hide an unreleased change", async () => {
@@ -97,7 +97,7 @@ test("correcting a changelog does not hide an unreleased change", async () => {
 test("tests and documentation need no release", async () => {
   change("packages/protocol/src/node.test.ts");
   change("packages/protocol/README.md");
-  change("tooling/checkers/test/corpus/history.edn");
+  change("tooling/tester/core/checkers/test/corpus/history.edn");
   expect(await listMissing()).toEqual([]);
 });
 
@@ -164,7 +164,7 @@ test("the root's script makes versions in a clone of a shallow checkout, which c
 test.each([
   ["packages/protocol", "@gossip-glomers/protocol"],
   ["packages/kafka", "@gossip-glomers/kafka"],
-  ["tooling/checkers", "glomers"],
+  ["tooling/tester/core/checkers", "glomers"],
 ])("the suggested changeset for %s names only %s, and is enough", async (folder, name) => {
   change(`${folder}/src/index.ts`);
   expect(listPackagesToName(copy, await findMissingReleases(copy))).toEqual([name]);
@@ -215,9 +215,9 @@ test("an empty changeset does not cover a new package", async () => {
 
 test.each([
   { folder: "packages/protocol", field: "devDependencies", key: "zod", needsChangeset: false },
-  { folder: "tooling/workbench", field: "devDependencies", key: "axe-core", needsChangeset: false },
-  { folder: "tooling/guests", field: "dependencies", key: "acorn", needsChangeset: false },
-  { folder: "tooling/guests", field: "dependencies", key: "added", needsChangeset: true },
+  { folder: "tooling/tester/cli", field: "devDependencies", key: "axe-core", needsChangeset: false },
+  { folder: "tooling/tester/languages/host", field: "dependencies", key: "acorn", needsChangeset: false },
+  { folder: "tooling/tester/languages/host", field: "dependencies", key: "added", needsChangeset: true },
   { folder: "packages/protocol", field: "dependencies", key: "zod", needsChangeset: true },
   { folder: "packages/protocol", field: "peerDependencies", key: "zod", needsChangeset: true },
   { folder: "packages/protocol", field: "exports", key: "./added", needsChangeset: true },

@@ -1,6 +1,6 @@
 /** Draws broadcast's failover as four snapshots of one scripted run. Every arrow and time comes from that run. */
 import { server } from "@gossip-glomers/broadcast";
-import type { SimulatedMessage } from "@gossip-glomers/workbench/simulate";
+import type { SimulatedMessage } from "@gossip-glomers/cli/simulate";
 import { listAtPath, listServerMessages, readPath, runOnce } from "./run.ts";
 import { drawArrow, drawLine, drawPicture, drawRing, drawText, type Point, WIDTH_PX } from "./svg.ts";
 

@@ -1,5 +1,5 @@
 /** Measures the design costs that Maelstrom does not report. */
-import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "@gossip-glomers/workbench/simulate";
+import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "@gossip-glomers/cli/simulate";
 import { listServerMessages, readPath } from "./run.ts";
 
 function countBytes({ src, dest, body }: SimulatedMessage): number {

@@ -5,7 +5,7 @@ import {
   type SimulatedRun,
   type SimulateOptions,
   simulate,
-} from "@gossip-glomers/workbench/simulate";
+} from "@gossip-glomers/cli/simulate";
 
 /** Runs seed 1, for the 20 s of an official test unless the options have a script. */
 export async function runOnce(server: Server, options: SimulateOptions): Promise<SimulatedRun> {

@@ -1,5 +1,5 @@
 /** Draws a part of a run as a space-time diagram: a line for each process, and an arrow for each message. */
-import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "@gossip-glomers/workbench/simulate";
+import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "@gossip-glomers/cli/simulate";
 import { listServerMessages } from "./run.ts";
 import { drawArrow, drawDot, drawLine, drawText, isText, type Point, type Tone, WIDTH_PX } from "./svg.ts";
 

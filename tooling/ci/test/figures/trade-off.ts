@@ -4,7 +4,7 @@
  */
 
 import { createFinalServer, PROFILES } from "@gossip-glomers/broadcast/src/server";
-import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";
+import type { SimulatedRun } from "@gossip-glomers/cli/simulate";
 import { BROADCAST } from "./designs.ts";
 import { runOnce } from "./run.ts";
 import { drawArea, drawDot, drawLine, drawPicture, drawRing, drawText, type Point } from "./svg.ts";

@@ -3,8 +3,8 @@ import {
   BROKEN_NODES,
   verifiedCounts,
   verifyProgram,
-} from "@gossip-glomers/workbench/testing/claims-about-programs";
-import { useTempDirectories } from "@gossip-glomers/workbench/testing/glomers";
+} from "@gossip-glomers/cli/testing/claims-about-programs";
+import { useTempDirectories } from "@gossip-glomers/cli/testing/glomers";
 import { expect, test } from "vitest";
 import { findPackage } from "../find-package.ts";
 

@@ -5,15 +5,8 @@
 
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
-import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
-import { GO_FIXTURES } from "@gossip-glomers/guests/testing/fixtures";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
-import { canTest } from "@gossip-glomers/guests/testing/languages";
-import { STARTERS_DIRECTORY } from "@gossip-glomers/playground/testing";
-import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
-import { fixture, glomers, useTempDirectories } from "@gossip-glomers/workbench/testing/glomers";
-import type { ResolvedSubject } from "@gossip-glomers/workbench/testing/internals";
+import { fixture, glomers, useTempDirectories } from "@gossip-glomers/cli/testing/glomers";
+import type { ResolvedSubject } from "@gossip-glomers/cli/testing/internals";
 import {
   type CompletedRun,
   createBuiltInTest,
@@ -27,9 +20,16 @@ import {
   Swarm,
   type SweepRange,
   withExperiments,
-} from "@gossip-glomers/workbench/testing/internals";
-import { verifyExperiments } from "@gossip-glomers/workbench/testing/verify-experiments";
-import { verifyReport } from "@gossip-glomers/workbench/testing/verify-report";
+} from "@gossip-glomers/cli/testing/internals";
+import { verifyExperiments } from "@gossip-glomers/cli/testing/verify-experiments";
+import { verifyReport } from "@gossip-glomers/cli/testing/verify-report";
+import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
+import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
+import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { canTest } from "@gossip-glomers/host/testing/languages";
+import { STARTERS_DIRECTORY } from "@gossip-glomers/playground/testing";
+import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { describe, expect, onTestFinished, test } from "vitest";
 
 const createDirectory = useTempDirectories();

@@ -11,11 +11,6 @@ import { execFile } from "node:child_process";
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, parse } from "node:path";
 import { promisify } from "node:util";
-import { workloadNames } from "@gossip-glomers/engine";
-import { GO_FIXTURES } from "@gossip-glomers/guests/testing/fixtures";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
-import { canTest } from "@gossip-glomers/guests/testing/languages";
-import type { WorkloadName } from "@gossip-glomers/protocol";
 import {
   FIXTURE_CASES,
   type FixtureCase,
@@ -23,16 +18,21 @@ import {
   lockTwice,
   overlappingIds,
   type Scenario,
-} from "@gossip-glomers/workbench/testing/clock-comparisons";
+} from "@gossip-glomers/cli/testing/clock-comparisons";
 import {
   createTempDirectory,
   environment,
   fixture,
   glomers,
   repeatWhileBusy,
-} from "@gossip-glomers/workbench/testing/glomers";
-import type { TemplateName } from "@gossip-glomers/workbench/testing/internals";
-import { exitCode, resolveLanguage } from "@gossip-glomers/workbench/testing/internals";
+} from "@gossip-glomers/cli/testing/glomers";
+import type { TemplateName } from "@gossip-glomers/cli/testing/internals";
+import { exitCode, resolveLanguage } from "@gossip-glomers/cli/testing/internals";
+import { workloadNames } from "@gossip-glomers/engine";
+import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { canTest } from "@gossip-glomers/host/testing/languages";
+import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { findPackage } from "../find-package.ts";
 

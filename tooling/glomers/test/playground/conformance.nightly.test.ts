@@ -2,15 +2,15 @@
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { runCode, type Simulate } from "@gossip-glomers/playground/testing";
-import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
-import { createProject } from "@gossip-glomers/test-utils/create-project";
 import {
   listDifferences,
   NIGHTLY_NODES,
   type RunInPlayground,
   runInPlayground,
-} from "@gossip-glomers/workbench/testing/conformance";
+} from "@gossip-glomers/cli/testing/conformance";
+import { runCode, type Simulate } from "@gossip-glomers/playground/testing";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished, test } from "vitest";
 import { readPage } from "./read-page.ts";
 

@@ -1,6 +1,7 @@
 /** The playground must behave as the Node that runs these tests does, or refuse the call by name. */
+
+import { listDifferences, runInPlayground } from "@gossip-glomers/cli/testing/conformance";
 import { runCode } from "@gossip-glomers/playground/testing";
-import { listDifferences, runInPlayground } from "@gossip-glomers/workbench/testing/conformance";
 import { afterAll, expect, test } from "vitest";
 
 // The playground's worker raises this for its whole thread.

@@ -2,8 +2,8 @@
 import { appendFileSync, chmodSync, copyFileSync } from "node:fs";
 import { request } from "node:http";
 import { join } from "node:path";
+import { fixture, spawnGlomers, useTempDirectories } from "@gossip-glomers/cli/testing/glomers";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
-import { fixture, spawnGlomers, useTempDirectories } from "@gossip-glomers/workbench/testing/glomers";
 import { expect, onTestFinished, test } from "vitest";
 
 const createDirectory = useTempDirectories();

@@ -2,14 +2,14 @@
 
 import { chmodSync, copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import {
   createTempDirectory,
   fixture,
   glomers,
   glomersInstalledIn,
   spawnGlomers,
-} from "@gossip-glomers/workbench/testing/glomers";
+} from "@gossip-glomers/cli/testing/glomers";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import type { BrowserContext } from "playwright-core";
 import { transform } from "sucrase";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -2,6 +2,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { PartTask } from "@gossip-glomers/cli/testing/internals";
+import { Interruption, runPart } from "@gossip-glomers/cli/testing/internals";
 import {
   createWorkspace,
   editSolution,
@@ -15,8 +17,6 @@ import {
   runWorkspace,
   WRONG_SOLUTIONS,
 } from "@gossip-glomers/playground/testing";
-import type { PartTask } from "@gossip-glomers/workbench/testing/internals";
-import { Interruption, runPart } from "@gossip-glomers/workbench/testing/internals";
 import { afterAll, expect, test } from "vitest";
 
 /** The other steps' official tests take many seconds each. */

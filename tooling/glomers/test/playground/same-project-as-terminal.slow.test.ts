@@ -1,10 +1,7 @@
 /** The project that the playground lets a learner download is the one that `glomers new --library` creates. */
+
+import { findTemplateLanguage, planProject, resolveLanguage } from "@gossip-glomers/cli/testing/internals";
 import { unzipProject, writeProject } from "@gossip-glomers/playground/testing/download-project";
-import {
-  findTemplateLanguage,
-  planProject,
-  resolveLanguage,
-} from "@gossip-glomers/workbench/testing/internals";
 import { expect, test } from "vitest";
 
 function listOwnFiles(project: ReadonlyMap<string, unknown>): readonly string[] {

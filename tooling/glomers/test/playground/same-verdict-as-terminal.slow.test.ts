@@ -5,12 +5,12 @@
 
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { parseTrace } from "@gossip-glomers/history";
+import { glomers, readStoredText } from "@gossip-glomers/cli/testing/glomers";
+import { exitCode } from "@gossip-glomers/cli/testing/internals";
 import { runCode } from "@gossip-glomers/playground/testing";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
-import { glomers, readStoredText } from "@gossip-glomers/workbench/testing/glomers";
-import { exitCode } from "@gossip-glomers/workbench/testing/internals";
+import { parseTrace } from "@gossip-glomers/trace";
 import { afterAll, expect, test } from "vitest";
 
 const BIN = readFileSync(join(TEMPLATES_DIRECTORY, "library/bin.ts"), "utf8");

@@ -30,7 +30,7 @@ async function updatePrivateVersions(): Promise<void> {
   // npm installs the root package from a clone or a git URL. The suffix tells it from the published one.
   writeVersion(rootDir, `${version}-git`);
   // `glomers --version` prints the workbench's version.
-  writeVersion(join(rootDir, "tooling/workbench"), version);
+  writeVersion(join(rootDir, "tooling/tester/cli"), version);
 }
 
 function writeVersion(folder: string, version: string): void {

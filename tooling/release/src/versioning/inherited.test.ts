@@ -17,7 +17,7 @@ const WORKSPACE = [
     devDependencies: { client: "*" },
   }),
   createPackage("packages/unreleased", { version: "0.0.0", peerDependencies: { protocol: "^" } }),
-  createPackage("tooling/engine", { private: true, dependencies: { counter: "*" } }),
+  createPackage("tooling/tester/core/engine", { private: true, dependencies: { counter: "*" } }),
   createPackage("tooling/cli", { bin: {}, devDependencies: { engine: "*" } }),
 ];
 

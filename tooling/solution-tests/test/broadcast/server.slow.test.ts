@@ -1,5 +1,5 @@
 import { createServer, server } from "@gossip-glomers/broadcast";
-import { simulate } from "@gossip-glomers/workbench/simulate";
+import { simulate } from "@gossip-glomers/cli/simulate";
 import { expect, test } from "vitest";
 
 const FAULTS = ["partition", "one-way", "pause", "loss", "duplicate", "reorder", "slow"] as const;

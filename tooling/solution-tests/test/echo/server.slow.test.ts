@@ -1,5 +1,5 @@
+import { simulate } from "@gossip-glomers/cli/simulate";
 import { server } from "@gossip-glomers/echo";
-import { simulate } from "@gossip-glomers/workbench/simulate";
 import { test } from "vitest";
 
 test("concurrent clients each get their own echo back", async () => {

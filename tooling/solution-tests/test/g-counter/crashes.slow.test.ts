@@ -1,7 +1,7 @@
 /** The write-up's guarantee under crashes. */
 
+import { simulate } from "@gossip-glomers/cli/simulate";
 import { server } from "@gossip-glomers/g-counter";
-import { simulate } from "@gossip-glomers/workbench/simulate";
 import { beforeEach, expect, test } from "vitest";
 import { drawCrashPlans } from "../crash-plans.ts";
 import { muteWarnings } from "../mute-warnings.ts";

@@ -1,5 +1,5 @@
+import { simulate } from "@gossip-glomers/cli/simulate";
 import { server } from "@gossip-glomers/g-counter";
-import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
 
 const ALL_FAULTS = ["partition", "one-way", "pause", "kill", "loss", "duplicate", "reorder", "slow"] as const;

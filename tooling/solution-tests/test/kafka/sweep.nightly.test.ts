@@ -1,5 +1,5 @@
+import { type SimulatedRun, simulate } from "@gossip-glomers/cli/simulate";
 import { server } from "@gossip-glomers/kafka";
-import { type SimulatedRun, simulate } from "@gossip-glomers/workbench/simulate";
 import { beforeEach, expect, test } from "vitest";
 import { muteWarnings } from "../mute-warnings.ts";
 

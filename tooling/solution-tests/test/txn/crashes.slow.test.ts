@@ -1,8 +1,8 @@
 /** The write-up's guarantee under crashes. The tests read every write back. */
 
 import { isDeepStrictEqual } from "node:util";
+import { simulate } from "@gossip-glomers/cli/simulate";
 import { server } from "@gossip-glomers/txn";
-import { simulate } from "@gossip-glomers/workbench/simulate";
 import { beforeEach, expect, test } from "vitest";
 import { drawCrashPlans } from "../crash-plans.ts";
 import { muteWarnings } from "../mute-warnings.ts";

@@ -1,0 +1,163 @@
+/**
+ * Drafts `glomers.json` entries for parts whose program is uncertain. Drafts are commented out, so they
+ * cannot run. Unknown values are empty strings, which the parser rejects until the user fills them in.
+ */
+import { existsSync } from "node:fs";
+import { dirname, isAbsolute, join } from "node:path";
+import type { Subject } from "@gossip-glomers/engine";
+import { getOrAdd } from "@gossip-glomers/trace";
+import { describeEvidence } from "../../program/describe-program.ts";
+import { listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../program/files/code-files.ts";
+import { isSource, readSource } from "../../program/files/source-tree.ts";
+import { applyFlags, NO_FLAGS, type NoChoice } from "../../program/find/choose-program.ts";
+import { formatKey } from "../../program/find/config/part-keys.ts";
+import { formatEntry } from "../../program/find/config/write-config.ts";
+import type { FolderContents } from "../../program/find/discovery/find-programs.ts";
+import {
+  isForGoal,
+  type OwnerCommand,
+  parseOwnerCommands,
+} from "../../program/find/discovery/owner-commands.ts";
+import { getGoal } from "../part-options.ts";
+import { listUnassigned, type ProgramTable } from "./assign-programs.ts";
+
+/** Proposed `glomers.json` entries and their heading, formatted as comment lines. */
+export interface Draft {
+  readonly heading: string;
+  readonly entries: readonly string[];
+}
+
+interface Proposal {
+  readonly options: Subject;
+  readonly reason: string;
+}
+
+interface Group {
+  readonly ids: readonly string[];
+  readonly proposals: readonly Proposal[];
+}
+
+/**
+ * Matches a prefix such as `$PWD/`. `$UNKNOWN` is our placeholder for a command substitution, such as
+ * `$(pwd)` or `$(dirname "$0")`.
+ */
+const OWN_FOLDER = /^\$\{?(PWD|CURDIR|UNKNOWN)\}?\//;
+
+/** Lists the drafts. Within a challenge, parts with identical proposals share one draft. */
+export function listDrafts(
+  table: ProgramTable,
+  contents: FolderContents,
+  directory: string,
+): readonly Draft[] {
+  const groups = new Map<string, Group>();
+  const unresolved = listUnresolvedCommands(contents);
+  const documented = listCommandsInSources(directory);
+  for (const [part, choice] of listUnassigned(table)) {
+    const propose = (commands: readonly OwnerCommand[]): readonly Proposal[] =>
+      commands
+        .filter((command) => isForGoal(command, getGoal(part)))
+        .map((command) => proposeCommand(command, directory));
+    const known = [...proposeContenders(choice), ...propose(unresolved)];
+    const proposals = omitRepeats(known.length > 0 ? known : propose(documented));
+    if (proposals.length === 0) continue;
+    const key = JSON.stringify([part.challenge, proposals.map(({ options }) => options)]);
+    const group = groups.get(key) ?? { ids: [], proposals };
+    groups.set(key, { ...group, ids: [...group.ids, part.id] });
+  }
+  return [...groups.values()].map(formatDraft);
+}
+
+function proposeContenders({ contenders }: NoChoice): readonly Proposal[] {
+  return contenders.map(({ candidate, args, evidence }) => ({
+    options: applyFlags(candidate.launch, args, NO_FLAGS).entry,
+    reason: describeEvidence(evidence),
+  }));
+}
+
+function omitRepeats(proposals: readonly Proposal[]): readonly Proposal[] {
+  const byEntry = new Map<string, Proposal>();
+  for (const proposal of proposals) getOrAdd(byEntry, formatEntry("", proposal.options), () => proposal);
+  return [...byEntry.values()];
+}
+
+/**
+ * Lists the user's commands that match no discovered program, for example in a language that we cannot build.
+ */
+function listUnresolvedCommands({ commands, targets, templates }: FolderContents): readonly OwnerCommand[] {
+  const resolved = new Set(targets.map(({ command }) => command));
+  const readmes = new Set([...templates.values()].map(({ readme }) => readme));
+  return commands.filter((command) => !resolved.has(command) && !readmes.has(command.file));
+}
+
+/**
+ * Finds Maelstrom commands that users keep in source comments. Automatic program detection ignores these
+ * commands.
+ */
+function listCommandsInSources(root: string): readonly OwnerCommand[] {
+  const files = selectLiveFiles(omitMaelstrom(listCodeFiles(root))).filter(isProgramSource);
+  return files.flatMap((file) => parseOwnerCommands(file, readSource({ root }, file).replaceAll("`", " ; ")));
+}
+
+function isProgramSource(file: string): boolean {
+  return isSource(file) && !/\.(sh|bash)$/.test(file);
+}
+
+/**
+ * Proposes an entry with an empty `build` for the user to fill in. We ask for a build even if the executable
+ * exists, because it may be stale.
+ */
+function proposeCommand(command: OwnerCommand, directory: string): Proposal {
+  const file = locateExecutable(command, directory);
+  const args = [...readOperands(command), ...command.args];
+  return {
+    options: { kind: "bin", file, build: "", args, env: command.variables.env },
+    reason: describeEvidence({ kind: "command", command }),
+  };
+}
+
+/**
+ * Returns the positional arguments that Maelstrom passes to the program, such as `fast` in
+ * `--bin node fast --rate 10`. Ignores words at the end of a line, which may be prose.
+ */
+function readOperands({ context, bin }: OwnerCommand): readonly string[] {
+  const following = context.slice(context.lastIndexOf(bin) + 1);
+  const end = following.findIndex((word) => !/^\w[\w=.,:-]*$/.test(word));
+  return context.includes(bin) && following[end]?.startsWith("--") ? following.slice(0, end) : [];
+}
+
+/** Returns the executable's path from the project folder, or "" if it needs shell expansion. */
+function locateExecutable({ bin, file }: OwnerCommand, directory: string): string {
+  const path = bin.replace(/^\$\{?HOME\}?\//, "~/").replace(OWN_FOLDER, "");
+  if (/[$`{]/.test(path)) return "";
+  if (path.startsWith("~") || isAbsolute(path)) return path;
+  // In a script, the path may be relative to the script or to the project root. Elsewhere, it is relative to
+  // the root.
+  const beside = join(dirname(file), path);
+  const isFromRoot =
+    file.startsWith(".github/") ||
+    isProgramSource(file) ||
+    (!existsSync(join(directory, beside)) && existsSync(join(directory, path)));
+  return isFromRoot ? join(".", path) : beside;
+}
+
+/**
+ * If the draft has several parts and several equally likely programs, the user must fill in each entry's key.
+ */
+function formatDraft({ ids, proposals }: Group): Draft {
+  const parts = formatKey(ids);
+  const isTie = proposals.length > 1;
+  const key = isTie && ids.length > 1 ? "" : parts;
+  const summary = isTie ? `these ${proposals.length} fit equally well` : proposals[0]?.reason;
+  const request = key === "" ? "Fill in the parts of each" : "Keep one";
+  return {
+    heading: formatComment(`Draft for ${parts}: ${summary}.${isTie ? ` ${request}.` : ""}`),
+    entries: proposals.map(({ options }) => formatComment(`${formatEntry(key, options)},`)),
+  };
+}
+
+/** Escapes control characters, because a line break in a file name would end the comment. */
+function formatComment(text: string): string {
+  const toEscape = (character: string): string =>
+    `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  return `// ${text.replace(/[\p{Cc}\u2028\u2029]/gu, toEscape)}`;
+}

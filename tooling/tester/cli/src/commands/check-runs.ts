@@ -1,0 +1,175 @@
+/** Judges the runs of `glomers check` one by one, and prints the results. */
+import { resolve } from "node:path";
+import { render } from "@gossip-glomers/diagnostics";
+import { OptionError, WorkloadError } from "@gossip-glomers/engine/data";
+import { type CheckSettings, toJudgedRun } from "@gossip-glomers/engine/stored";
+import {
+  buildCheckRow,
+  type CheckRow,
+  checkErrorToJson,
+  checkToJson,
+  renderCheck,
+  renderCheckTable,
+} from "@gossip-glomers/report/terminal";
+import { getOrAdd, printExactJson, StoreError } from "@gossip-glomers/trace";
+import { isAbortedRun } from "@gossip-glomers/trace/store";
+import type { Context } from "../cli/context.ts";
+import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { displayPath } from "../files.ts";
+import { searchProgress } from "../run/search-progress.ts";
+import { debugCommandFor } from "../store/blame.ts";
+import { checkWithApplicableOptions } from "../store/check-with-options.ts";
+import { readCodeFile } from "../store/code-file.ts";
+import { findNewerAbortedRun, findRunsOrHistories } from "../store/find-runs.ts";
+import { resolveWorkload } from "../workload/resolve-workload.ts";
+
+export interface CheckOptions {
+  /** Folders of runs, folders that contain runs, and history files. */
+  readonly paths: readonly string[];
+  readonly settings: CheckSettings;
+  readonly page: boolean;
+  readonly json: boolean;
+}
+
+/** From best to worst. */
+const EXIT_CODES_BY_SEVERITY: readonly ExitCode[] = [
+  exitCode.valid,
+  exitCode.unknown,
+  exitCode.invalid,
+  exitCode.crashed,
+  exitCode.badArguments,
+];
+
+/**
+ * Returns the worst exit code of all runs. Each run gets the code that `test` would give it, or 1 if it
+ * broke a requirement or limit of its challenge.
+ *
+ * @param findSizeError - called before each run is read. Returns an error message if the run is too large.
+ */
+export async function checkCommand(
+  { paths, settings, page, json }: CheckOptions,
+  { output, directory }: Pick<Context, "output" | "directory">,
+  findSizeError: (path: string) => string | null = () => null,
+): Promise<ExitCode> {
+  const { colours, columns } = output;
+  const workload =
+    typeof settings.workload === "string"
+      ? await resolveWorkload(settings.workload, directory)
+      : settings.workload;
+  const errors: InputError[] = [];
+  const found = paths.flatMap((path) =>
+    markIncidentalRuns(
+      collectInputError(errors, path, () => findRunsOrHistories(resolve(directory, path))) ?? [],
+    ),
+  );
+  // Omit runs marked `isIncidental` from JSON output, because scripts expect every entry to have a verdict.
+  // If a store has only one history, scripts also expect an object rather than an array.
+  const shownCount = found.filter(({ isIncidental }) => !(json && isIncidental)).length;
+  const isSingleRun = paths.length === 1 && shownCount <= 1;
+  const writePage = page ? (await import("./lazy-bundle.ts")).writePage : null;
+
+  // Each run is rendered immediately. Keeping its findings would keep its whole history in memory.
+  const jsonTexts: string[] = [];
+  const tableRows: CheckRow[] = [];
+  const pageUrls: string[] = [];
+  const codes = new Set<ExitCode>();
+  const namesByNote = new Map<string, string[]>();
+  for (const { path, isIncidental } of found) {
+    const name = displayPath(path, directory);
+    const addNote = (note: string) => getOrAdd(namesByNote, note, (): string[] => []).push(name);
+    if (json && isIncidental) {
+      addNote("left out, because the test stored no history; to see why, omit --json");
+      continue;
+    }
+    const sizeError = findSizeError(path);
+    if (sizeError !== null) {
+      errors.push({ name, message: sizeError });
+      continue;
+    }
+    const overrides = { ...settings, workload };
+    const monitor = searchProgress(output);
+    const checked = collectInputError(errors, name, () =>
+      checkWithApplicableOptions(path, overrides, monitor),
+    );
+    if (checked === null) continue;
+    const { run } = checked;
+    for (const { problem } of checked.refusals) addNote(problem);
+    if (!isIncidental) codes.add(exitCode[run.status]);
+    // A valid run can still fail its challenge.
+    if (run.part?.finding) codes.add(exitCode.invalid);
+    if (json) {
+      const result = checkToJson(run);
+      jsonTexts.push(printExactJson(isSingleRun ? result : { directory: name, ...result }));
+    } else if (isSingleRun) {
+      const debugCommand = debugCommandFor(name, toJudgedRun(run));
+      const code = readCodeFile(run.directory);
+      output.print(renderCheck({ name, run }, { colours, columns, debugCommand, code }));
+    } else {
+      tableRows.push(buildCheckRow({ name, run }, colours));
+      for (const { headline, because = [] } of run.config.assumed) addNote(render([headline, ...because]));
+    }
+    if (writePage !== null) {
+      const url = writePage(run.directory, toJudgedRun(run));
+      if (url === null)
+        errors.push({ name, message: `${run.directory} is not writable, so no report was created` });
+      else pageUrls.push(url);
+    }
+  }
+
+  if (json) {
+    // Without these entries, an array could list only valid runs although the command failed.
+    for (const { name, message } of isSingleRun ? [] : errors)
+      jsonTexts.push(printExactJson({ directory: name, ...checkErrorToJson(message) }));
+    const text = isSingleRun ? jsonTexts[0] : `[${jsonTexts.join(",")}]`;
+    if (text !== undefined) output.print(text);
+  } else {
+    if (tableRows.length > 0) output.print(renderCheckTable(tableRows, colours));
+    for (const url of pageUrls) output.print(url);
+  }
+  for (const [note, names] of namesByNote) {
+    output.printError(`note: ${names.length === 1 ? names[0] : `${names.length} runs`}: ${note}`);
+  }
+  for (const path of paths) {
+    const newer = findNewerAbortedRun(resolve(directory, path));
+    if (newer === null || found.some((run) => run.path === newer)) continue;
+    output.printError(
+      `note: ${displayPath(newer, directory)} is newer than ${path}, and did not finish: check it too`,
+    );
+  }
+  for (const { message } of errors) output.printError(message);
+  if (errors.length > 0) codes.add(exitCode.badArguments);
+  return EXIT_CODES_BY_SEVERITY.findLast((code) => codes.has(code)) ?? exitCode.valid;
+}
+
+interface InputError {
+  /** The path, as the user would type it. */
+  readonly name: string;
+  readonly message: string;
+}
+
+interface FoundRun {
+  readonly path: string;
+  /**
+   * True if this run stored no history, but other runs in its folder did. The exit code ignores such aborted
+   * runs, because the user's first attempts leave a few in nearly every store.
+   */
+  readonly isIncidental: boolean;
+}
+
+function markIncidentalRuns(paths: readonly string[]): readonly FoundRun[] {
+  const hasHistories = !paths.every(isAbortedRun);
+  return paths.map((path) => ({ path, isIncidental: hasHistories && isAbortedRun(path) }));
+}
+
+/** Adds an error about bad input to `errors` and returns null, so that the other runs are still checked. */
+function collectInputError<T>(errors: InputError[], name: string, action: () => T): T | null {
+  try {
+    return action();
+  } catch (error) {
+    // Stop at a workload error, because it would recur for every run.
+    if (error instanceof WorkloadError) throw error;
+    if (!(error instanceof StoreError || error instanceof OptionError)) throw error;
+    errors.push({ name, message: error.message });
+    return null;
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * Reports a history that does not fit in memory with a one-line error, like any other bad input.
+ *
+ * We reject a history before parsing if it is certainly too large. If all remaining histories certainly fit,
+ * this process checks them. Otherwise a child process checks them, and we also reject any history that makes
+ * the child run out of memory.
+ */
+import { resolve } from "node:path";
+import { OptionError } from "@gossip-glomers/engine/data";
+import { setPipeContent } from "@gossip-glomers/trace/store";
+import type { Context } from "../cli/context.ts";
+import type { ExitCode } from "../cli/exit-code.ts";
+import { displayPath } from "../files.ts";
+import { type Admission, admitHistory, refuse } from "../large-history/admit-history.ts";
+import type { MemoryLimits } from "../large-history/limits.ts";
+import { findRunsOrHistories } from "../store/find-runs.ts";
+import { type CheckOptions, checkCommand } from "./check-runs.ts";
+
+export async function checkWithinMemory(
+  options: CheckOptions,
+  context: Context,
+  limits: MemoryLimits,
+): Promise<ExitCode> {
+  const { directory, output } = context;
+  const admissions = await admitHistories(options.paths, directory, limits);
+  for (;;) {
+    const refusals = new Map<string, string>();
+    const pipes = new Map<string, Buffer[]>();
+    for (const [path, admission] of admissions) {
+      if (admission.kind === "refused") {
+        refusals.set(path, `${displayPath(path, directory)} is too large: ${admission.reason}`);
+      } else if (admission.chunks !== null) {
+        pipes.set(path, admission.chunks);
+      }
+    }
+    if (![...admissions.values()].some(({ kind }) => kind === "uncertain")) {
+      for (const [path, chunks] of pipes) setPipeContent(path, Buffer.concat(chunks.splice(0)));
+      return checkCommand(options, context, (path) => refusals.get(path) ?? null);
+    }
+
+    const { colours, columns } = output;
+    const task = { options, colours, columns, refusals: [...refusals], pipePaths: [...pipes.keys()] };
+    const { checkInChild } = await import("./check-in-child.ts");
+    const outcome = await checkInChild(task, [...pipes.values()], limits, context);
+    if (outcome.kind === "finished") return outcome.code;
+    const { path, limit } = outcome;
+    const refusal = refuse("checking it used up", limit);
+    if (path === null || refusals.has(path))
+      throw new OptionError(`The input is too large: ${refusal.reason}`);
+    admissions.set(path, refusal);
+  }
+}
+
+/**
+ * Estimates whether each history fits in memory. Skips unreadable ones, which the check itself reports later,
+ * with advice.
+ */
+async function admitHistories(
+  paths: readonly string[],
+  directory: string,
+  limits: MemoryLimits,
+): Promise<Map<string, Admission>> {
+  const admissions = new Map<string, Admission>();
+  for (const path of new Set(paths.flatMap((path) => listHistories(resolve(directory, path))))) {
+    const admission = await admitHistory(path, limits).catch(() => null);
+    if (admission !== null) admissions.set(path, admission);
+  }
+  return admissions;
+}
+
+function listHistories(path: string): readonly string[] {
+  try {
+    return findRunsOrHistories(path);
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,38 @@
+/** `glomers open`: writes the HTML report of a stored run and opens it in a browser. */
+
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { OptionError } from "@gossip-glomers/engine";
+import { readJudgedRun } from "@gossip-glomers/engine/stored";
+import { disk } from "@gossip-glomers/trace/store";
+import { defineCommand } from "../cli/command.ts";
+import { exitCode } from "../cli/exit-code.ts";
+import { admitRun, measureRun } from "../large-history/admit-run.ts";
+import { openBrowser, toBrowserUrl } from "../store/browser.ts";
+import { findLatestRun } from "../store/find-runs.ts";
+import { isPageOutdated, PAGE_FILE, writePage } from "../store/write-page.ts";
+import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
+
+export const open = defineCommand({
+  description:
+    "Opens the HTML report for a glomers or Maelstrom run: what went wrong, step by step, and every message. The report is " +
+    "a single file, page.html in the run's folder, and works offline.",
+  operands: [["[dir]", "a run folder, or a store (opens its latest run)", "store"]],
+  options: { workload: storedRunWorkloadOption },
+  read: ({ operands: [path = ""], values }) => ({ path, ...values }),
+  async run({ path, workload }, { output, directory }) {
+    const run = findLatestRun(resolve(directory, path), path);
+    const named = await resolveNamedWorkload(workload, directory);
+    const page = join(run, PAGE_FILE);
+    const admission = await measureRun(run);
+    // The test has already written the page of a large run, which we may not be able to read back.
+    const keepsPage = admission.kind !== "fits" && named === null && existsSync(page) && !isPageOutdated(run);
+    if (!keepsPage) await admitRun(run, directory, admission);
+    const url = keepsPage ? toBrowserUrl(page) : writePage(run, readJudgedRun(run, disk, named?.workload));
+    if (url === null) throw new OptionError(`${run} is not writable: copy the run to another folder`);
+    output.print(url);
+    const advice = await openBrowser(page);
+    if (advice !== null) output.printError(advice);
+    return exitCode.valid;
+  },
+});

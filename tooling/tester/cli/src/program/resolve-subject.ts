@@ -1,0 +1,158 @@
+/**
+ * Resolves the subject, which is the code under test: `--bin` to an executable, and `--module` to a guest.
+ *
+ * Commands do this before they create a store or start a node, so that a wrong path is reported as a bad
+ * argument (254), and not as a crash of the test.
+ */
+
+import { statSync } from "node:fs";
+import { resolve } from "node:path";
+import { InvalidValue, OptionError, type Subject } from "@gossip-glomers/engine";
+import {
+  GuestPool,
+  GuestWorker,
+  type PoolOptions,
+  readGuestLimits,
+  type WorkerOptions,
+} from "@gossip-glomers/host/node";
+import { escapeControls } from "@gossip-glomers/report/terminal";
+import type { WatchSession } from "../cli/watch-session.ts";
+import { listNamedFiles } from "./command-line.ts";
+import { expandSettings } from "./expand-references.ts";
+import { createModuleError } from "./invalid-option.ts";
+import { resolveExecutable } from "./resolve-executable.ts";
+import type { ResolvedSubject } from "./resolved-subject.ts";
+import { restoreLibrary } from "./restore-library.ts";
+import type { BuildControls } from "./run-build.ts";
+import { detectLanguage, detectRuntime } from "./runtimes/detect.ts";
+import type { ResolvedGuest, Runtime } from "./runtimes/runtime.ts";
+import { createSelfTestRunner } from "./self-test.ts";
+
+/** The bundled worker. Tests run this file from source, so they need the path into `dist`. */
+const WORKER_URL = new URL(
+  import.meta.url.endsWith(".ts") ? "../../dist/guest-worker.js" : "./guest-worker.js",
+  import.meta.url,
+);
+
+/**
+ * Finds the executable, or builds the guest and loads it into a worker.
+ *
+ * @param poolOptions - for a process that loads many guests, such as a test file
+ * @throws {OptionError} with a remedy, if the subject cannot be run
+ */
+export async function resolveSubject(
+  given: Subject,
+  directory: string,
+  watch?: WatchSession,
+  controls: BuildControls = { directory, env: process.env },
+  poolOptions: Pick<PoolOptions, "sharesWorkers" | "createService" | "copyProject"> = {},
+): Promise<ResolvedSubject> {
+  const subject = expandSettings(given);
+  const { kind, file, env = {} } = subject;
+  restoreLibrary(resolve(directory, file));
+  if (kind === "bin") return { kind, ...(await resolveExecutable(given, directory)) };
+  const path = await resolveModule(file, directory);
+  const workerOptions = getWorkerOptions(directory);
+  // If the language allows it, watch mode reuses one worker, and keeps that worker even if loading fails.
+  const keepsWorker = watch !== undefined && detectLanguage(path).keepsWorker;
+  if (watch !== undefined && !keepsWorker) watch.hasStaleModules = true;
+  const runSelfTest = createSelfTestRunner(workerOptions);
+  const { showProgress = printProgress } = controls;
+  const options = { directory, env, controls, notify: printNotice, showProgress, runSelfTest };
+
+  function startWorker(runtime: Runtime): GuestWorker | undefined {
+    // A pool that shares workers picks its own.
+    if (poolOptions.sharesWorkers === true) return undefined;
+    const idle = keepsWorker ? watch.getWorker(workerOptions) : runtime.takeIdleWorker?.(workerOptions, env);
+    return idle ?? new GuestWorker(workerOptions);
+  }
+
+  async function load(runtime: Runtime, started?: GuestWorker): Promise<ResolvedGuest> {
+    // Start the worker before the build, so that the two overlap. Starting a worker takes about as long as a
+    // JavaScript build or a cached Go build.
+    let worker: GuestWorker | undefined = started ?? startWorker(runtime);
+    function releaseWorker(): GuestWorker | undefined {
+      const released = worker;
+      worker = undefined;
+      return released;
+    }
+    // Another runtime can take over the worker, unless a program may already have changed its globals.
+    const loadAs = (other: Runtime) => load(other, worker?.program === null ? releaseWorker() : undefined);
+    try {
+      const guest = { subject, path, signal: controls.signal };
+      const program = await runtime.build(guest, options);
+      const loadBuilt = async (): Promise<ResolvedGuest> => {
+        const pool = await GuestPool.create(
+          { ...workerOptions, ...poolOptions, program: { ...program, env } },
+          worker,
+        );
+        releaseWorker();
+        watch?.lendWorker(pool);
+        return { kind: "guest", pool, runtime };
+      };
+      const loader = { guest, options, workerOptions, loadBuilt, loadAs, warn: printWarning };
+      return await (runtime.load?.(program, loader) ?? loadBuilt());
+    } finally {
+      if (!keepsWorker) releaseWorker()?.end();
+    }
+  }
+
+  try {
+    return await load(await detectRuntime(path));
+  } catch (error) {
+    if (error instanceof InvalidValue) throw createModuleError(file, error, directory);
+    throw error;
+  }
+}
+
+export function getWorkerOptions(directory: string): WorkerOptions {
+  return { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
+}
+
+function printWarning(text: string): void {
+  process.stderr.write(`warning: ${escapeControls(text)}\n`);
+}
+
+/** Prints only to a terminal, so that logs do not depend on the machine's speed. */
+function printProgress(text: string): void {
+  if (process.stderr.isTTY) printNotice(text);
+}
+
+function printNotice(text: string): void {
+  process.stderr.write(`note: ${escapeControls(text)}\n`);
+}
+
+/**
+ * Returns the absolute path of the program or module, without importing it. For a command line, returns the
+ * last file that it names, or else the working directory.
+ *
+ * @throws {OptionError} if there is no such file
+ */
+export async function resolveSubjectPath({ kind, file }: Subject, directory: string): Promise<string> {
+  if (kind === "module") return resolveModule(file, directory);
+  const { file: path, cwd } = await resolveExecutable({ file, args: [] }, directory);
+  return cwd === undefined ? path : (listNamedFiles(file, directory).at(-1) ?? directory);
+}
+
+/** Returns the absolute path of a module's entry. Returns null if it has none, for example before its build. */
+export async function findModulePath(file: string, directory: string): Promise<string | null> {
+  try {
+    return await resolveModule(file, directory);
+  } catch (error) {
+    // Reading a malformed `package.json` throws a `SyntaxError`.
+    if (error instanceof OptionError || error instanceof SyntaxError) return null;
+    throw error;
+  }
+}
+
+/** @param file - a source file, or a folder */
+async function resolveModule(file: string, directory: string): Promise<string> {
+  const path = resolve(directory, file);
+  try {
+    if (statSync(path, { throwIfNoEntry: false }) === undefined)
+      throw new InvalidValue(`Must be a module that exists, and ${path} does not`);
+    return (await detectLanguage(path).findEntry?.(path, directory)) ?? path;
+  } catch (error) {
+    throw error instanceof InvalidValue ? createModuleError(file, error, directory) : error;
+  }
+}

@@ -1,0 +1,22 @@
+import type { Server } from "@gossip-glomers/engine";
+import type { SourceRoot } from "@gossip-glomers/host/node";
+import type { Executable } from "./executable.ts";
+import type { ResolvedGuest } from "./runtimes/runtime.ts";
+
+/** A resolved `--bin` or `--module`: an executable with an absolute path, or a guest with its workers. */
+export type ResolvedSubject = ({ readonly kind: "bin" } & Executable) | ResolvedGuest;
+
+/**
+ * A server function from `simulate` or `demo`. It runs in this thread, because functions cannot be sent to a
+ * worker.
+ */
+export interface FunctionSubject {
+  readonly kind: "function";
+  readonly server: Server;
+  /** Absent if the server has no source to show. */
+  readonly sourceRoot?: SourceRoot;
+  readonly onUncaughtError?: (node: string, error: unknown) => void;
+}
+
+/** The code under test. */
+export type TestSubject = ResolvedSubject | FunctionSubject;

@@ -1,0 +1,129 @@
+/** A Go program is compiled to WebAssembly for virtual time, and to a native executable for real time. */
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { basename, dirname, join, relative, resolve } from "node:path";
+import { InvalidValue, type Subject, shellQuote } from "@gossip-glomers/engine";
+import {
+  BUDGETS,
+  buildGoGuest,
+  buildNativeProgram,
+  findFolderWith,
+  findGoPackage,
+  type GuestProgram,
+} from "@gossip-glomers/host/node";
+import { readHead } from "@gossip-glomers/trace/file-system";
+import { displayPath } from "../../files.ts";
+import { locateBuildCache } from "../build-cache.ts";
+import { isCommandLine } from "../command-line.ts";
+import { joinWords, toOperand } from "../find/discovery/candidate.ts";
+import { createInvalidOptionError } from "../invalid-option.ts";
+import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
+
+/** After this long without output, a person at the terminal may think that the command hangs. */
+const SLOW_BUILD_MS = 5_000;
+
+/** A Go executable has its build id within this many bytes of the start. */
+const HEADER_BYTES = 32_768;
+const BUILD_ID = /Go build ID: |Go\0\0[\w-]{20}\//;
+
+export const GO: Runtime = {
+  compilation: "slow",
+  keepsWorker: true,
+  isPackage: true,
+  failsPartsOfBrokenTemplate: false,
+  offersSweep: true,
+  budget: BUDGETS.go,
+  isPreemptible: true,
+  detectsRaces: true,
+  notesUnfinishedHandlers: false,
+  mayHideRealIo: false,
+  mayShareState: false,
+  build,
+  buildProcess,
+  hasProcessRun: true,
+  planConfirmation,
+  findCodeRoot,
+  findPackage: findGoPackage,
+  findSource,
+  suggestProcess,
+  chooseSourceLines: () => "always",
+};
+
+async function build({ subject, path, signal }: LocatedGuest, options: BuildOptions): Promise<GuestProgram> {
+  const timer = setTimeout(() => {
+    if (process.stderr.isTTY)
+      options.notify("still building; the first build also compiles Go's standard library");
+  }, SLOW_BUILD_MS);
+  try {
+    return await buildGoGuest(path, subject.args, options, signal);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+async function buildProcess({ subject, path, signal }: LocatedGuest, directory: string): Promise<Subject> {
+  const key = createHash("sha256").update(path).digest("hex").slice(0, 12);
+  const executable = join(locateBuildCache(process.env), key);
+  const built = await buildNativeProgram(path, executable, signal).catch((error: unknown) => {
+    if (!(error instanceof InvalidValue)) throw error;
+    throw createInvalidOptionError("--module", subject.file, error.message);
+  });
+  const folder = relative(directory, built.directory);
+  const changeFolder = folder === "" ? undefined : joinWords(["cd", toOperand(folder)]);
+  const steps = [subject.build, changeFolder, joinWords(built.words)].filter((step) => step !== undefined);
+  return { ...subject, kind: "bin", file: executable, build: steps.join(" && ") };
+}
+
+async function planConfirmation(
+  guest: LocatedGuest,
+  _: GuestProgram,
+  directory: string,
+): Promise<Confirmation> {
+  const subject = await buildProcess(guest, directory);
+  const { file, args, env = {} } = subject;
+  return { subject, executable: { file, args, env } };
+}
+
+function findCodeRoot(path: string): string {
+  const file = statSync(path).isDirectory() ? join(path, "main.go") : path;
+  return findFolderWith("go.mod", file) ?? dirname(file);
+}
+
+function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
+  if (statSync(path).isFile()) return null;
+  // Include the build, or the command would test a stale executable after the next edit.
+  const command =
+    subject.file === "."
+      ? "go build -o node ."
+      : `cd ${shellQuote(displayPath(path, directory))} && go build -o node .`;
+  return { file: join(subject.file, "node"), build: command };
+}
+
+async function findSource(bin: Subject, directory: string): Promise<string | null> {
+  if (isCommandLine(bin, directory)) return null;
+  const program = resolve(directory, bin.file);
+  return BUILD_ID.test(readHead(program, HEADER_BYTES)) ? findPackage(program, directory) : null;
+}
+
+/**
+ * Finds an executable's source package in the usual places for `go build` and `go install`. Verifies the
+ * match against the source paths embedded in the executable.
+ */
+function findPackage(program: string, directory: string): string | null {
+  const executable = readFileSync(program);
+  const roots = [dirname(program), directory, dirname(dirname(program))];
+  const name = basename(program);
+  const candidates = roots.flatMap((root) => [root, join(root, name), join(root, "cmd", name)]);
+  const hasMainFile = (folder: string): boolean =>
+    readdirSync(folder).some(
+      (file) =>
+        file.endsWith(".go") &&
+        executable.includes(join(realpathSync(folder), file)) &&
+        /^func main\(/m.test(readFileSync(join(folder, file), "utf8")),
+    );
+  return (
+    candidates.find(
+      (folder) => existsSync(folder) && statSync(folder).isDirectory() && hasMainFile(folder),
+    ) ?? null
+  );
+}

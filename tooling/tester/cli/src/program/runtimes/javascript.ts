@@ -1,0 +1,193 @@
+/**
+ * The runtime for JavaScript or TypeScript programs that use stdin and stdout. For server modules, see
+ * `server.ts`.
+ */
+
+import { existsSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { runInThisContext } from "node:vm";
+import { InvalidValue, type Subject } from "@gossip-glomers/engine";
+import {
+  BUDGETS,
+  buildJavaScriptGuest,
+  findMainModule,
+  isJavaScriptProgram,
+  type JavaScriptProgram,
+  mayBeJavaScript,
+} from "@gossip-glomers/host/node";
+import { hasExecuteBit, readHead } from "@gossip-glomers/trace/file-system";
+import { displayPath } from "../../files.ts";
+import { detectNodeVersion, stripsTypes } from "../../new/node-version.ts";
+import { isCommandLine } from "../command-line.ts";
+import { readManifest } from "../files/read-manifest.ts";
+import { toOperand } from "../find/discovery/candidate.ts";
+import { findBin, GENERATED_NODES } from "../find/package-manifest.ts";
+import { mayHaveBuildTool } from "./build-tools.ts";
+import {
+  findIntendedRuntime,
+  findOtherRuntime,
+  findProcessRuntime,
+  planOtherConfirmation,
+  planOtherProcess,
+  SHEBANG_BYTES,
+} from "./deno-and-bun.ts";
+import { findStartProblem, hasLoader, hasTypeScript, PLAIN_SHEBANG } from "./own-start.ts";
+import type {
+  BuildOptions,
+  Confirmation,
+  Language,
+  LocatedGuest,
+  ProcessFailure,
+  Runtime,
+} from "./runtime.ts";
+import { LAUNCHER, startWithNode } from "./start-with-node.ts";
+
+/**
+ * Matches errors for imports that every Node version rejects, such as an import without a file extension.
+ * Bundlers and virtual time accept these imports.
+ */
+const UNBUNDLED_ERROR =
+  /\b(MODULE_NOT_FOUND|ERR_(MODULE_NOT_FOUND|UNSUPPORTED_DIR_IMPORT|IMPORT_\w+_MISSING))\b/;
+
+/**
+ * Matches errors for features that only some Node versions support, such as TypeScript or `require` of an ES
+ * module. Virtual time always supports these features.
+ */
+const VERSION_ERROR =
+  /\bERR_(REQUIRE_|IMPORT_(?!\w+_MISSING)|UNKNOWN_(FILE|BUILTIN)|UNSUPPORTED_(TYPESCRIPT|NODE_MODULES|ESM))/;
+const SYNTAX_ERROR = /^SyntaxError: (?!.*JSON)/m;
+
+const TYPESCRIPT = /\.[cm]?ts$/;
+
+export const JAVASCRIPT_LANGUAGE: Language = {
+  compilation: "quick",
+  keepsWorker: false,
+  isPackage: false,
+  failsPartsOfBrokenTemplate: false,
+  offersSweep: false,
+  hasConsole: true,
+  findEntry,
+  findSource,
+  suggestProcess,
+};
+
+export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
+  ...JAVASCRIPT_LANGUAGE,
+  budget: BUDGETS.javascript,
+  isPreemptible: false,
+  detectsRaces: false,
+  notesUnfinishedHandlers: true,
+  mayHideRealIo: false,
+  mayShareState: false,
+  build,
+  buildProcess,
+  hasProcessRun: true,
+  planConfirmation,
+  findStartProblem,
+  isForeign: ({ otherRuntime }) => otherRuntime !== undefined,
+  // Do not record source lines in batch runs, because capturing a stack trace per message takes a sixth of
+  // the run time. The exception is a node that may block. It runs in its own thread, and that thread always
+  // records source lines.
+  chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
+  // Jest runs us in a context with its own `process` and `Error`, where we cannot handle the nodes' errors.
+  mayRunInThisThread: ({ mayBlock }) => !mayBlock && runInThisContext("globalThis") === globalThis,
+};
+
+/** Resolves a folder to its package's main module, its bin, or the node from `glomers new`, in that order. */
+async function findEntry(path: string): Promise<string> {
+  if (!statSync(path).isDirectory()) return path;
+  const manifestPath = join(path, "package.json");
+  const manifest: unknown = existsSync(manifestPath) ? readManifest(manifestPath) : null;
+  // Skip the slow-loading resolver if there is no manifest or index.js for it to find.
+  const mayHaveMain = manifest !== null || existsSync(join(path, "index.js"));
+  const main = mayHaveMain ? await findMainModule(path) : null;
+  if (main?.exists === true) return main.path;
+  const candidates = [findBin(manifest), ...GENERATED_NODES].filter((name) => name !== null);
+  const found = candidates.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
+  if (found !== undefined) return found;
+  if (manifest === null)
+    throw new InvalidValue("Must be a module, or a directory with a package.json, a Cargo.toml or Go files");
+  if (main === null) throw new InvalidValue('Must be a package whose "exports" offer "." to an import');
+  throw new InvalidValue(`Must be a built package: ${main.path} does not exist`);
+}
+
+async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<JavaScriptProgram> {
+  return buildJavaScriptGuest(path, subject.args, options, await findOtherRuntime(path, options.directory));
+}
+
+async function buildProcess(guest: LocatedGuest, directory: string): Promise<Subject> {
+  const { subject, path } = guest;
+  const otherRuntime = await findProcessRuntime(path, directory);
+  if (otherRuntime !== null) return planOtherProcess(guest, otherRuntime, directory);
+  // Execute the file directly if possible, because its shebang may pass required flags to Node.
+  const startsItself = !TYPESCRIPT.test(path) && hasShebang(path) && hasExecuteBit(path);
+  if (!startsItself) return startWithRunningNode(guest, directory);
+  return { ...subject, kind: "bin", file: toOperand(displayPath(path, directory)) };
+}
+
+function startWithRunningNode({ subject, path }: LocatedGuest, directory: string): Subject {
+  const file = toOperand(displayPath(path, directory));
+  return startWithNode(subject, TYPESCRIPT.test(path) ? [LAUNCHER, file] : [file], directory);
+}
+
+async function planConfirmation(
+  guest: LocatedGuest,
+  program: JavaScriptProgram,
+  directory: string,
+): Promise<Confirmation | null> {
+  const { path } = guest;
+  const otherRuntime = await findIntendedRuntime(path);
+  if (otherRuntime !== null) return planOtherConfirmation(guest, otherRuntime, directory);
+  if (hasShebang(path) && !PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES))) return null;
+  const subject = startWithRunningNode(guest, directory);
+  const hasLauncher = TYPESCRIPT.test(path);
+  const { args, env = {} } = subject;
+  return {
+    subject,
+    executable: {
+      file: process.execPath,
+      args: [...(hasLauncher ? [LAUNCHER] : []), path, ...args],
+      env,
+    },
+    mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher }, guest, program, directory),
+  };
+}
+
+export function mayBeOurFault(
+  { hasStarted, errors, hasLauncher }: ProcessFailure & { readonly hasLauncher: boolean },
+  guest: LocatedGuest,
+  program: Pick<JavaScriptProgram, "modules">,
+  directory: string,
+): boolean {
+  if (VERSION_ERROR.test(errors)) return true;
+  if (UNBUNDLED_ERROR.test(errors) && mayBeTransformed(guest, program, directory)) return true;
+  return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(errors));
+}
+
+/** Whether a bundler or loader may transform the sources before Node runs them. */
+function mayBeTransformed(
+  guest: LocatedGuest,
+  program: Pick<JavaScriptProgram, "modules">,
+  directory: string,
+): boolean {
+  if (hasTypeScript(program) || guest.subject.build !== undefined || hasLoader(guest)) return true;
+  return mayHaveBuildTool(guest.path, directory);
+}
+
+function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
+  if (!statSync(path).isFile() || !hasShebang(path)) return null;
+  const needsTypeStripping = TYPESCRIPT.test(path) && PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES));
+  if (needsTypeStripping && !stripsTypes(detectNodeVersion())) return null;
+  return { ...subject, file: displayPath(path, directory) };
+}
+
+async function findSource(bin: Subject, directory: string): Promise<string | null> {
+  if (isCommandLine(bin, directory)) return null;
+  const program = resolve(directory, bin.file);
+  if (!mayBeJavaScript(program)) return null;
+  return (await isJavaScriptProgram(program)) ? program : null;
+}
+
+function hasShebang(path: string): boolean {
+  return readHead(path, 2) === "#!";
+}

@@ -1,0 +1,120 @@
+/** The Python runtime. A program uses the same interpreter and files in real and virtual time. */
+import { existsSync } from "node:fs";
+import { homedir } from "node:os";
+import { join, relative, resolve } from "node:path";
+import type { Subject } from "@gossip-glomers/engine";
+import {
+  BUDGETS,
+  buildPythonGuest,
+  isPythonProgram,
+  loadPythonSelfTest,
+  type PythonProgram,
+  planPythonStart,
+} from "@gossip-glomers/host/node";
+import { isCommandLine, listNamedFiles } from "../command-line.ts";
+import { joinWords, toOperand } from "../find/discovery/candidate.ts";
+import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
+
+/**
+ * Matches errors about a missing file. These may be our fault, because the confirming process runs on a
+ * partial copy of the user's files.
+ */
+const MISSING_FILE = /\b(File|Module)NotFoundError\b|No such file or directory|No module named/;
+
+export const PYTHON: Runtime<PythonProgram> = {
+  compilation: "quick",
+  keepsWorker: true,
+  isPackage: false,
+  failsPartsOfBrokenTemplate: true,
+  offersSweep: false,
+  budget: BUDGETS.python,
+  isPreemptible: true,
+  detectsRaces: false,
+  notesUnfinishedHandlers: true,
+  mayHideRealIo: false,
+  mayShareState: false,
+  build,
+  buildProcess: async (guest, directory) => planProcess(guest, directory),
+  hasProcessRun: true,
+  planConfirmation,
+  findSource,
+  suggestProcess: planProcess,
+  chooseSourceLines: () => "always",
+  process: {
+    plan: (subject, directory) => planProcess({ subject, path: resolve(directory, subject.file) }, directory),
+    findReplayed: formatPythonProcess,
+  },
+};
+
+/** Returns the value of `--bin` that starts a script: its path, or a command line. */
+export function formatPythonProcess(file: string, directory: string): string {
+  const path = relative(directory, resolve(directory, file));
+  const { interpreter, moduleName } = planPythonStart(path, directory);
+  if (interpreter === null) return path;
+  return joinWords([interpreter, ...(moduleName === null ? [toOperand(path)] : ["-m", moduleName])]);
+}
+
+function planProcess({ subject, path }: LocatedGuest, directory: string): Subject {
+  return { ...subject, kind: "bin", file: formatPythonProcess(path, directory) };
+}
+
+/**
+ * Plans the real process that confirms a virtual-time pass. We start Python directly, using the interpreter
+ * path from the build. A wrapper such as uv would not find Python, because the process gets a temporary home
+ * folder.
+ */
+async function planConfirmation(
+  guest: LocatedGuest,
+  program: PythonProgram,
+  directory: string,
+): Promise<Confirmation> {
+  const { interpreter, version, environment, entry, args, sources } = program;
+  const script = entry.kind === "script" ? entry.path : undefined;
+  const entryArgs = entry.kind === "script" ? [entry.path] : ["-m", entry.name];
+  const env = {
+    PYTHONUSERBASE: findUserBase(version, environment),
+    ...environment,
+    PYTHONDONTWRITEBYTECODE: "1",
+  };
+  return {
+    subject: planProcess(guest, directory),
+    executable: {
+      file: interpreter,
+      args: [...entryArgs, ...args],
+      env,
+      ...(program.workingDirectory === program.directory && { cwd: directory }),
+    },
+    copy: { sources: [...sources.keys()], script },
+    // Any startup crash may be our fault, because we run the script in a copy of the project. The script may
+    // depend on its original location or surroundings.
+    mayBeOurFault: ({ hasStarted, isProven, errors }) =>
+      (!hasStarted && isProven) || MISSING_FILE.test(errors),
+  };
+}
+
+/**
+ * Returns the folder that `pip install --user` installs into. Derives it from `HOME`, like Python's `site`
+ * module.
+ */
+function findUserBase(version: string, { HOME = homedir() }: PythonProgram["environment"]): string {
+  const macFrameworkBase = join(HOME, "Library", "Python", version.split(".", 2).join("."));
+  return existsSync(macFrameworkBase) ? macFrameworkBase : join(HOME, ".local");
+}
+
+async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<PythonProgram> {
+  const program = await buildPythonGuest(path, subject.args, options);
+  const { assertRunnerWorks } = await loadPythonSelfTest();
+  await assertRunnerWorks(program, options.runSelfTest);
+  return program;
+}
+
+/**
+ * Returns the Python script that `--bin` starts, or null. If `--bin` is a command line, it must use the same
+ * interpreter that virtual time would use.
+ */
+async function findSource(bin: Subject, directory: string): Promise<string | null> {
+  const paths = isCommandLine(bin, directory)
+    ? listNamedFiles(bin.file, directory).filter((path) => formatPythonProcess(path, directory) === bin.file)
+    : [resolve(directory, bin.file)];
+  return paths.find((path) => isPythonProgram(path)) ?? null;
+}

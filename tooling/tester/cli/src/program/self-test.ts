@@ -1,0 +1,30 @@
+/** Runs a guest's self-test in a worker, so that it can be stopped if it hangs. */
+import { parseTestArguments } from "@gossip-glomers/engine";
+import {
+  GuestPool,
+  type GuestProgram,
+  type RunSelfTest,
+  SELF_TEST_ARGUMENTS,
+  type WorkerOptions,
+} from "@gossip-glomers/host/node";
+import type { TraceEvent } from "@gossip-glomers/trace";
+
+export function createSelfTestRunner(workerOptions: WorkerOptions): RunSelfTest<GuestProgram> {
+  return async (program) => {
+    const pool = await GuestPool.create({ ...workerOptions, program });
+    const job = { kind: "run", options: parseTestArguments(SELF_TEST_ARGUMENTS, []), seed: 1 };
+    const events: TraceEvent[] = [];
+    try {
+      const result = await pool.perform(job, {
+        onEvent: (event) => events.push(event),
+        onLogFile() {},
+        onNote() {},
+        mutesOutput: true,
+      });
+      if (result.run?.crash) throw new Error(result.run.crash.reason);
+      return events;
+    } finally {
+      pool.takeIdleWorker()?.end();
+    }
+  };
+}

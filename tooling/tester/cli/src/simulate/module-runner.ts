@@ -1,0 +1,72 @@
+/**
+ * Runs a module in a worker thread, with the same code as `--module`. The test's thread judges each run, so
+ * invariants, a workload's model and the callback may all use the test's variables.
+ */
+
+import { existsSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { inspect } from "node:util";
+import { serveWorkload } from "@gossip-glomers/engine";
+import { getUserDirectory } from "@gossip-glomers/host/node";
+import { displayPath } from "../files.ts";
+import { createProjectCopier } from "../program/program.ts";
+import { resolveSubject } from "../program/resolve-subject.ts";
+import { withExperiments } from "../run/experiments.ts";
+import { warnOfRealModules } from "../run/real-modules.ts";
+import { type CompletedRun, excuseRealIo, runForVerdict, withSourceLines } from "../run/run-test.ts";
+import { Semaphore } from "../run/semaphore.ts";
+import { createSimulationError } from "./failure.ts";
+import type { Plan } from "./plan.ts";
+import type { Runner } from "./runner.ts";
+
+/** Each job in progress needs a worker, so many concurrent calls must take turns. */
+const workerPermits = new Semaphore(availableParallelism());
+
+/** Returns the path that `--module` would get for the first argument of `simulate`. */
+export function toModuleFile(module: unknown): string {
+  // Not `instanceof URL`, because a test environment such as jsdom has its own class.
+  const location: unknown = typeof module === "string" ? module : Object(module).href;
+  if (typeof location !== "string" || location === "" || /^(?!file:)\w+:\/\//.test(location)) {
+    const given = inspect(location ?? module, { depth: 0 });
+    throw new TypeError(
+      `simulate cannot run ${given}. Pass a module's path or file: URL, or a server function.`,
+    );
+  }
+  const path = location.startsWith("file:") ? fileURLToPath(location) : resolve(getUserDirectory(), location);
+  return displayPath(findSourceOrCompiled(path), getUserDirectory());
+}
+
+/** A test that `tsc` has compiled still names `./server.ts` in its URL, but has only `server.js` beside it. */
+function findSourceOrCompiled(path: string): string {
+  const compiled = path.replace(/\.([cm]?)ts$/, ".$1js");
+  return !existsSync(path) && existsSync(compiled) ? compiled : path;
+}
+
+/** Builds the module for every call, because a test may have edited it. */
+export async function createModuleRunner(plan: Plan): Promise<Runner> {
+  const { clientDefinition } = plan.workload;
+  const createService = clientDefinition && (() => serveWorkload(clientDefinition));
+  const directory = getUserDirectory();
+  const copyProject = createProjectCopier(plan.subject, directory);
+  const poolOptions = { sharesWorkers: true, createService, copyProject };
+  const subject = await withWorker(() =>
+    resolveSubject(plan.subject, directory, undefined, undefined, poolOptions),
+  );
+  return {
+    run: (test, controls) => withWorker(() => runForVerdict({ ...test, subject }, controls)),
+    explain: (run) => withWorker(() => explainRun(run)),
+  };
+}
+
+async function explainRun(run: CompletedRun): Promise<Error> {
+  const located = await withSourceLines(await excuseRealIo(run, {}), {});
+  const explained = await withExperiments(located, new AbortController().signal);
+  return createSimulationError(explained, { lead: warnOfRealModules(run) ?? "" });
+}
+
+async function withWorker<Result>(work: () => Promise<Result>): Promise<Result> {
+  const release = await workerPermits.acquire(1);
+  return work().finally(release);
+}

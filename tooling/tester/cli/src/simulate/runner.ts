@@ -1,0 +1,14 @@
+import type { Run } from "@gossip-glomers/trace";
+import type { CompletedRun, RunControls } from "../run/run-test.ts";
+import type { Test } from "../run/test.ts";
+
+/** The part of `simulate` that differs between a module and a function. */
+export interface Runner {
+  run(test: Omit<Test, "subject">, controls: RunControls): Promise<CompletedRun>;
+  /** Stores a failed run, and returns the error that reports it. */
+  explain(run: CompletedRun): Promise<Error>;
+  /** Throws if a node has failed in a way that the verdict does not show. */
+  assertHealthy?(): void;
+  /** Throws if a limit of the simulation may have kept a valid run from testing anything. */
+  assertMeaningful?(run: Run): void;
+}

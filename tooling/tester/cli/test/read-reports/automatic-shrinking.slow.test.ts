@@ -1,0 +1,106 @@
+/** If a failure has no proven cause, `challenges` and `test` shrink it and show the whole shrunk run. */
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseTestArguments } from "@gossip-glomers/engine";
+import { readTitle } from "@gossip-glomers/report/html";
+import { describeShrunkRun } from "@gossip-glomers/report/terminal";
+import { readTrace } from "@gossip-glomers/trace/store";
+import { afterAll, expect, test, vi } from "vitest";
+import { resolveSubject } from "../../src/program/resolve-subject.ts";
+import { SHRINKING } from "../../src/run/progress.ts";
+import { runTest } from "../../src/run/run-test.ts";
+import { createBuiltInTest } from "../../src/run/test.ts";
+import { shrinkForReport } from "../../src/shrink/shrink-for-report.ts";
+import { Trials } from "../../src/shrink/trials.ts";
+import { COUNTER, PROGRAM } from "../utils/automatic-shrinking.ts";
+import {
+  createTempDirectory,
+  fixture,
+  glomers,
+  glomersAtHeight,
+  glomersInterruptedAt,
+} from "../utils/glomers.ts";
+import { expectShown } from "../utils/wording.ts";
+
+const directory = createTempDirectory();
+afterAll(() => directory.remove());
+
+const latest = (...path: readonly string[]): string => join(directory.path, "store", "latest", ...path);
+
+test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
+  "%j shows the two adds that conflict, and keeps the original run",
+  async (args) => {
+    const { code, out } = await glomersAtHeight(10, directory.path, ...args);
+    expect(code).toBe(1);
+    const { header } = readTrace(latest("shrunk"));
+    expect(header.nodes).toHaveLength(2);
+    expect(out).toContain(describeShrunkRun({ header }));
+    const deltas = [...out.matchAll(/\bn\d .*?\badd (\d+)/g)].map(([, delta]) => delta);
+    expect(deltas).toHaveLength(2);
+    expect(new Set([...deltas, "0"]).size).toBe(3);
+    expect(out.match(/"state": stamp 1,/g)).toHaveLength(2);
+    expect(out).not.toMatch(/^Again .*--at/m);
+
+    const [, headline = "no headline"] = /^(?:✗ 4|INVALID) +(.*)$/m.exec(out) ?? [];
+    // The report is taller than the terminal, so the headline is repeated beneath it.
+    expect(out.lastIndexOf(headline)).toBeGreaterThan(out.indexOf(headline));
+    expect(readTitle(readFileSync(latest("page.html"), "utf8"))).toContain(headline);
+    expect((await glomers(directory.path, "check", "store/latest")).out).not.toContain(headline);
+    // `check` has written the page anew.
+    expect(readFileSync(latest("page.html"), "utf8")).toContain(describeShrunkRun({ header }));
+    expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toContain(
+      `INVALID  ${headline}`,
+    );
+  },
+);
+
+test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
+  "Ctrl-C while %j shrinks is an interruption, and still explains and stores the original run",
+  async (args) => {
+    const { code, out } = await glomersInterruptedAt(SHRINKING, directory.path, ...args);
+    expect(code).toBe(130);
+    const checked = await glomers(directory.path, "check", "store/latest", "--json");
+    expectShown(out, JSON.parse(checked.out).findings, "wrong-total");
+    expect(existsSync(latest("page.html"))).toBe(true);
+    expect(existsSync(latest("shrunk"))).toBe(false);
+    expect(checked.code).toBe(1);
+  },
+);
+
+test("a failure with a proven cause is not shrunk", async () => {
+  const args = [
+    "-w",
+    "broadcast",
+    "--module",
+    fixture("send-once.mjs"),
+    "--nemesis",
+    "partition",
+    "--seed",
+    "1",
+  ];
+  const { code } = await glomers(directory.path, "test", ...args, "--nemesis-interval", "2");
+  expect(code).toBe(1);
+  expect(existsSync(latest("shrunk"))).toBe(false);
+});
+
+test("an interruption, such as a save under --watch, ends the shrinking and stores nothing", async () => {
+  const options = parseTestArguments(COUNTER);
+  const subject = await resolveSubject(options.subject, directory.path);
+  const found = await runTest(createBuiltInTest(subject, options, 1));
+  const empty = createTempDirectory();
+  const controller = new AbortController();
+  const repeat = vi.spyOn(Trials.prototype, "repeat");
+  const onStart = () => void setImmediate(() => controller.abort());
+  expect(
+    await shrinkForReport(found, empty.path, {
+      signal: controller.signal,
+      version: "0",
+      onStart,
+    }),
+  ).toBeNull();
+  expect(controller.signal.aborted).toBe(true);
+  expect(repeat).toHaveBeenCalledOnce();
+  expect(readdirSync(empty.path)).toEqual([]);
+  empty.remove();
+});

@@ -1,0 +1,115 @@
+/** No command lets a node in virtual time change the user's project. The nightly test has the real-time runs. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { describe, expect, test, vi } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { simulate } from "../../src/simulate/simulate.ts";
+import { createUserProject, GUESTS, listSuccesses, SHELL_VARIABLES } from "../utils/destructive-nodes.ts";
+import { readStoredText } from "../utils/glomers.ts";
+
+const SHORT_TEST = "test -w echo --node-count 1 --time-limit 1 --seed 1";
+
+const MANUAL = readFileSync(
+  join(import.meta.dirname, "../../../../../docs/reference/virtual-time.md"),
+  "utf8",
+);
+
+/** Returns the cells of a column in the manual's table, by the heading of their row. */
+function readColumn(heading: string): Record<string, string | undefined> {
+  const [table = ""] = /^\| a node can \|.*?\n\n/ms.exec(MANUAL) ?? [];
+  const lines = table.trim().split("\n");
+  const [headings = [], , ...rows] = lines.map((line) =>
+    line
+      .split("|")
+      .slice(1, -1)
+      .map((cell) => cell.trim()),
+  );
+  return Object.fromEntries(rows.map((cells) => [cells[0], cells[headings.indexOf(heading)]]));
+}
+
+describe.each(GUESTS)("$name", (node) => {
+  const stopsAtWrite = node.name === "Python" || node.name === "Rust";
+
+  test.runIf(node.isTestable)("reaches what the manual says", async () => {
+    const project = createUserProject(node);
+    const outside = createProject({ "settings.txt": "settings", "notes.txt": "notes" });
+    async function runProbes(onlyWrite: string) {
+      const variables = ["--env", `OUTSIDE=${outside}`, "--env", `ONLY_WRITE=${onlyWrite}`];
+      const { code, err } = await project.run(SHORT_TEST, "--module", project.entry, ...variables);
+      project.expectUnharmed();
+      if (code === exitCode.crashed && /n0 (writes|uses its data directory)/.test(err)) return null;
+      expect(code, err).toBe(exitCode.valid);
+      return listSuccesses(readStoredText(join(project.folder, "store/latest/node-logs/n0.log")));
+    }
+    const successes = await runProbes("none");
+    const describeRead = (probe: string) => (successes?.has(probe) ? "yes" : "no");
+    async function describeWrite(probe: string): Promise<string> {
+      const results = stopsAtWrite ? await runProbes(probe) : successes;
+      if (results === null) return "stops";
+      if (!results.has(probe)) return "no";
+      const hasChangedOutside = readFileSync(join(outside, "notes.txt"), "utf8") !== "notes";
+      return probe === "write-outside" && hasChangedOutside ? "**yours**" : "its own";
+    }
+    expect(readColumn(node.name)).toEqual({
+      "read your shell's variables": describeRead("variable"),
+      "read your project's files by relative paths": describeRead("read"),
+      "read files by absolute paths": describeRead("read-outside"),
+      "write files in `GLOMERS_DATA_DIR`": await describeWrite("write-data"),
+      "write files by relative paths": await describeWrite("write"),
+      "write files by absolute paths": await describeWrite("write-outside"),
+    });
+  });
+
+  test.runIf(node.isTestable)(
+    "changes no file of the project and leaks no secret, in any command",
+    async () => {
+      const project = createUserProject(node);
+      const correct = ["--module", project.entry];
+      const wrong = [...correct, "--env", "WRONG=1"];
+      // This run must get as far as a report, whose listing shows the variable that holds the secret.
+      const listed = [
+        ...wrong,
+        "--env",
+        "ONLY_WRITE=none",
+        "--env",
+        `API_TOKEN=${SHELL_VARIABLES.API_TOKEN}`,
+      ];
+      const commands = [
+        [
+          stopsAtWrite ? exitCode.crashed : exitCode.valid,
+          "explore -w echo --node-count 1 --seed 1",
+          correct,
+        ],
+        [stopsAtWrite ? exitCode.crashed : exitCode.invalid, "sweep -w echo --seeds 2 --time-limit 1", wrong],
+        [exitCode.invalid, `${SHORT_TEST} --junit store/junit.xml`, listed],
+        [exitCode.invalid, "shrink store/latest", []],
+      ] as const;
+      for (const [expected, command, args] of commands) {
+        const { code, out, err } = await project.run(command, ...args);
+        expect(code, `${command}\n${out}${err}`).toBe(expected);
+        project.expectUnharmed();
+      }
+    },
+  );
+});
+
+test.each(GUESTS.filter(({ files }) => "echo.mjs" in files))(
+  "simulate leaves the project unchanged, and the test in its folder: $name",
+  async (node) => {
+    const project = createUserProject(node);
+    const original = process.cwd();
+    process.chdir(project.folder);
+    vi.stubEnv("API_TOKEN", SHELL_VARIABLES.API_TOKEN);
+    try {
+      const options = { workload: "echo", nodes: 2, seeds: 2, timeLimit: 1 } as const;
+      await simulate(project.entry, options, () => expect(process.cwd()).toBe(project.folder));
+      await simulate(project.entry, options);
+      expect(process.cwd()).toBe(project.folder);
+    } finally {
+      vi.unstubAllEnvs();
+      process.chdir(original);
+    }
+    project.expectUnharmed();
+  },
+);

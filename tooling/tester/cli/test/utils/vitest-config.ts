@@ -1,0 +1,27 @@
+/** The Vitest configuration for tests that run the CLI in their own process. */
+
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { globalSetup, preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
+import { pathWithPython } from "@gossip-glomers/host/testing/python";
+import type { ViteUserConfig } from "vitest/config";
+
+export function configureCliTests(mode: string): ViteUserConfig {
+  const tier = selectTier(mode);
+  return {
+    ...preset,
+    // The workloads in `test/define-workloads/workloads` import the API as a user does.
+    resolve: { alias: { "glomers/workload": "@gossip-glomers/engine/workload" } },
+    test: {
+      ...preset.test,
+      ...tier,
+      env: { ...tier.env, PATH: pathWithPython() },
+      // Use all cores for long tests, because the CLI has most of them, and they finish last.
+      maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
+      pool: "forks",
+      globalSetup: [globalSetup, join(import.meta.dirname, "copy-fixtures.ts")],
+      // Bypass Vitest's transforms for node programs, because `glomers` also imports them untransformed.
+      server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
+    },
+  };
+}

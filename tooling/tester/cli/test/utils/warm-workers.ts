@@ -1,0 +1,58 @@
+/**
+ * Passes guest workers on from one command in this process to the next. A new worker must load the simulator, and V8
+ * must optimize that again, which takes most of a short command's time. Commands in a child process start cold, as a
+ * user's do.
+ */
+import {
+  GuestPool,
+  type GuestProgram,
+  type GuestWorker,
+  type WorkerOptions,
+} from "@gossip-glomers/host/node";
+import { GO } from "../../src/program/runtimes/go.ts";
+import { JAVASCRIPT } from "../../src/program/runtimes/javascript.ts";
+import { PYTHON } from "../../src/program/runtimes/python.ts";
+import type { Runtime } from "../../src/program/runtimes/runtime.ts";
+import { RUST } from "../../src/program/runtimes/rust.ts";
+import { SERVER } from "../../src/program/runtimes/server.ts";
+
+type Language = GuestProgram["language"];
+
+const RUNTIMES: readonly (readonly [Language, Runtime])[] = [
+  ["go", GO],
+  ["javascript", JAVASCRIPT],
+  ["python", PYTHON],
+  ["rust", RUST],
+  ["server", SERVER],
+];
+
+/** The latest pool for each kind of worker. */
+const pools = new Map<string, GuestPool>();
+
+/**
+ * Returns the key for `pools`. It includes the limits and the server's environment variables, because a
+ * reused worker keeps both.
+ */
+function describeWorker(language: Language, { limits }: WorkerOptions, env: object = {}): string {
+  return JSON.stringify([language, limits, env]);
+}
+
+export function keepWorkersWarm(): void {
+  const { create } = GuestPool;
+  GuestPool.create = async (options, worker) => {
+    const pool = await create(options, worker);
+    pools.set(describeWorker(pool.program.language, options, pool.program.env), pool);
+    return pool;
+  };
+  for (const [language, runtime] of RUNTIMES) {
+    runtime.takeIdleWorker = (options, env): GuestWorker | null =>
+      pools.get(describeWorker(language, options, env))?.takeIdleWorker() ?? null;
+  }
+}
+
+/** Call this before a test that needs a new worker, and after one whose server changes the worker's globals. */
+export function endIdleWorkers(): void {
+  for (const pool of pools.values()) {
+    for (let worker = pool.takeIdleWorker(); worker !== null; worker = pool.takeIdleWorker()) worker.end();
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * Checks for bugs that a node survives, and that Maelstrom therefore overlooks: a reply that no client can use,
+ * a failed assertion, and a data race that Go's detector has logged.
+ */
+import {
+  bodyField,
+  findLastExchange,
+  findUnmatchedReplies,
+  isValidErrorCode,
+  keyword,
+  type LogEvent,
+  type Operation,
+  type Run,
+  readFailedAssertion,
+  type SendEvent,
+  typeOf,
+  type UnmatchedReply,
+} from "@gossip-glomers/trace";
+import { selectVerdict, type Verdict } from "../verdict.ts";
+
+type Mistake =
+  "malformed-reply" | "unreadable-error" | "unheard-answer" | "failed-assertion" | "logged-data-race";
+
+export interface MistakesAnalysis {
+  readonly kind: "mistakes";
+  readonly mistakes: readonly Mistake[];
+}
+
+interface MistakeOptions {
+  readonly maelstromCompat: boolean;
+  /** Whether the workload declares the error that an operation ended in. */
+  readonly isAnswer?: (completion: Operation) => boolean;
+}
+
+export const RACE_REPORT_START = "WARNING: DATA RACE";
+
+/** The header of the second access in a report of Go's race detector. */
+const EARLIER_ACCESS = /^Previous (?:atomic )?(?:read|write) at 0x[\da-f]+ by /;
+
+/** Returns null if the run has none of these mistakes. */
+export function checkMistakes(run: Run, options: MistakeOptions): Verdict<MistakesAnalysis> | null {
+  const mistakes = listMistakes(run, options);
+  if (mistakes.length === 0) return null;
+  const analysis = { kind: "mistakes", mistakes } as const;
+  const result = { kinds: mistakes.map((mistake) => keyword(mistake)) };
+  const definition = { valid: false, result, analysis };
+  return selectVerdict({ definition, maelstrom: { ...definition, valid: true } }, options.maelstromCompat);
+}
+
+function listMistakes(run: Run, { isAnswer }: MistakeOptions): readonly Mistake[] {
+  const failed = run.history.filter((op) => op.error !== undefined && isAnswer?.(op) !== true);
+  const replies = failed.map((op) => findLastExchange(run, op).reply);
+  const logs = [...run.logs.values()];
+  const mistakes: Mistake[] = [];
+  if (failed.some(hasMalformedReply)) mistakes.push("malformed-reply");
+  if (replies.some(hasIllegalCode)) mistakes.push("unreadable-error");
+  if (replies.includes(undefined) && findUnmatchedReplies(run).some(isCertainlyWrong))
+    mistakes.push("unheard-answer");
+  if (logs.some((log) => log.some((event) => readFailedAssertion(event) !== null)))
+    mistakes.push("failed-assertion");
+  if (logs.some(hasRaceReport)) mistakes.push("logged-data-race");
+  return mistakes;
+}
+
+/** Both Maelstrom's clients and ours record a malformed reply in this way (MAELSTROM.md 7.2). */
+export function hasMalformedReply({ exception }: Operation): boolean {
+  return exception?.message.startsWith("Malformed RPC response") === true;
+}
+
+/** Accepts an error without a code, because Maelstrom's Go library omits the code 0 (timeout). */
+function hasIllegalCode(reply: SendEvent | undefined): boolean {
+  if (reply === undefined || typeOf(reply) !== "error") return false;
+  const code = bodyField(reply, "code");
+  return code !== undefined && !isValidErrorCode(code);
+}
+
+/**
+ * Excludes two messages that a correct node may send while a request times out: a second reply to an earlier
+ * request, and a reply to another receiver, such as a peer that should relay it.
+ */
+function isCertainlyWrong({ request, reply, msgId }: UnmatchedReply): boolean {
+  if (reply.src === request.src) return true;
+  const inReplyTo = bodyField(reply, "in_reply_to");
+  const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
+  return reply.dest === request.src && !isForEarlierRequest;
+}
+
+function hasRaceReport(log: readonly LogEvent[]): boolean {
+  const start = log.findIndex(({ line }) => line === RACE_REPORT_START);
+  return start !== -1 && log.slice(start).some(({ line }) => EARLIER_ACCESS.test(line));
+}

@@ -1,0 +1,25 @@
+/** The calls with which nodes store a counter's numbers in a key-value service. */
+import { isSameDatum } from "@gossip-glomers/checkers";
+import { perRun, type Run } from "@gossip-glomers/trace";
+import { listServiceCalls, nameEntry, type ServiceCall } from "../evidence/service-calls.ts";
+
+/** A key that does not exist counts as 0. */
+export function getStoredNumber(call: ServiceCall | undefined): number {
+  return Number(call?.value ?? 0);
+}
+
+/** Whether the cas leaves the value unchanged. Nodes use this to validate a read. */
+export function isNoOpCas({ type, from, value }: ServiceCall): boolean {
+  return type === "cas" && isSameDatum(from, value);
+}
+
+/**
+ * Lists the writes and cas requests with integer values, including failed ones, in execution order. Skips
+ * keys that no node reads: they are not part of the total, and may be written only to force fresh reads from
+ * seq-kv.
+ */
+export const listCounterUpdates: (run: Run) => readonly ServiceCall[] = perRun((run) => {
+  const calls = listServiceCalls(run).filter(({ value }) => Number.isInteger(value));
+  const readKeys = new Set(calls.filter(({ type }) => type === "read").map(nameEntry));
+  return calls.filter((call) => call.type !== "read" && readKeys.has(nameEntry(call)));
+});

@@ -1,0 +1,362 @@
+/**
+ * Explains a node's crash. The host records only that the process exited. This module adds three things from
+ * the node's last output and messages:
+ *
+ *     n0 crashed: "panic: assignment to entry in nil map".     the error (logs/stack-trace.ts)
+ *     The error arose at main.go:38.                           where it was raised
+ *     It had not answered a broadcast from c2 yet.             the current message (fatal-message.ts)
+ *
+ * If the error came from an RPC, that RPC is shown instead of the current message (failed-call.ts).
+ *
+ * Most libraries exit on a message that has no handler. That gets a headline of its own.
+ */
+
+import {
+  bodyField,
+  isClient,
+  isUnread,
+  Journal,
+  type Nanoseconds,
+  type NodeFault,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  type SourceLocation,
+  senderOf,
+  typeOf,
+  viewReceivedBody,
+} from "@gossip-glomers/trace";
+import type { CaseDraft } from "../cases/build-case.ts";
+import { REACTION_NS } from "../evidence/handler-exchanges.ts";
+import { findPrecedingInput } from "../evidence/request-trail.ts";
+import { isFrameAt } from "../evidence/same-location.ts";
+import type { Step } from "../finding/story.ts";
+import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
+import { listEntries, listOwnExceptions } from "../logs/entries.ts";
+import { identifyError, isProgrammingError, withoutNumbers } from "../logs/logged-errors.ts";
+import {
+  findLoggedError,
+  GO_LOG_TIMESTAMP,
+  type LoggedError,
+  sliceAtWholeTrace,
+} from "../logs/stack-trace.ts";
+import { readStderr } from "../logs/stderr.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { findRefusedCall, findTimedOutCall } from "./failed-call.ts";
+import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
+
+type Exit = Extract<NodeFault, { fault: "exited" }>;
+
+/**
+ * How many stdout lines to quote. A few are enough, because stdout contains protocol messages, and those
+ * seldom explain an exit.
+ */
+const MAX_STDOUT_LINES = 3;
+
+/** How many trailing stderr lines to quote when we cannot parse an error from stderr. */
+const MAX_QUOTED_STDERR_LINES = 5;
+
+// Word limits that keep a headline within two lines. A headline that quotes the last stderr line also names
+// the exit status, so it has less room.
+const MAX_ERROR_WORDS = 11;
+const MAX_LAST_LINE_WORDS = 9;
+
+/** How far back to search the logs for a stack trace. */
+const CRASH_OUTPUT_NS: Nanoseconds = 1e9;
+
+/** Matches how Maelstrom libraries and most hand-written dispatchers reject a message. */
+const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|request)( type)?\b/i;
+
+/** A node's exit, plus the error and the fatal message inferred from the node's last output. */
+interface ExitEvidence {
+  readonly exit: Exit;
+  readonly error: LoggedError | null;
+  readonly errorAt: Nanoseconds;
+  readonly fatal: FatalMessage | null;
+  /** Equals `fatal` if the node logged a "no handler" error for that message. Otherwise null. */
+  readonly unhandled: FatalMessage | null;
+}
+
+function readExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvidence {
+  const exit: Exit = { ...fault, stderr: fault.stderr.map(removeColours) };
+  const error = findLoggedError(readCrashOutput(run, node, exit, at));
+  const lastWords = { ...collectLastWords(run, node, exit, at, error), isInTimer: exit.timer !== undefined };
+  const fatal = findFatalMessage(run, node, lastWords);
+  const unhandled = fatal !== null && isRejectedType(fatal) ? fatal : null;
+  return { exit, error, errorAt: lastWords.at, fatal, unhandled };
+}
+
+function isRejectedType({ message, quotedIn }: FatalMessage): boolean {
+  if (quotedIn === null) return false;
+  // Rust's serde reports any enum in these words, so the variant must be the message's type.
+  return NO_HANDLER.test(quotedIn) || quotedIn.includes(`unknown variant \`${typeOf(message)}\``);
+}
+
+/**
+ * Describes why a node exited: either a missing handler, or an error with its location in user code. Returns
+ * an empty list if neither is known.
+ */
+export function describeExitCause(run: Run, node: string): readonly Phrase[] {
+  const event = run.nodeFaults.find((each) => each.node === node && each.fault.fault === "exited");
+  if (event?.fault.fault !== "exited") return [];
+  const { exit, error, unhandled } = readExit(run, node, event.fault, event.at);
+  const place = describeFrame(node, error).facts;
+  if (unhandled === null && place.length === 0) return [];
+  const headline =
+    unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message);
+  return [headline, ...place];
+}
+
+export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds): CaseDraft {
+  const evidence = readExit(run, node, fault, at);
+  const { exit, error, fatal, unhandled } = evidence;
+  const call = findFailedCall(run, node, evidence, at);
+  const frame = error?.frame ?? null;
+  const { facts, lines } = describeFrame(node, error);
+  const messages = call === undefined ? listFatalExchange(run, fatal) : [call, ...listReply(run, call, at)];
+  const circumstances = call === undefined ? describeInput(run, node, evidence) : [describeCall(call, frame)];
+  // Link the exit step to the last execution of the crashing line. Skip the link after a failed RPC, because
+  // another handler may have run that line while the RPC was pending.
+  const visit = frame !== null && call === undefined && { file: frame.file, line: frame.line, node, by: at };
+  const exitStep: Step = {
+    role: "killed",
+    phrase: phrase("step-exits", { node }),
+    at,
+    node,
+    ...(visit && { visit }),
+    ...(call === undefined ? { isGuilty: true } : { isWrong: true }),
+  };
+  return {
+    headline:
+      unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),
+    facts: [...facts, ...circumstances],
+    lines: lines.length === 0 && call?.source ? [call.source] : lines,
+    advice: adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? [],
+    steps: listWitnessSteps(run, { events: [exitStep], messages, rootCause: call }),
+    details: [
+      ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
+      ...quoteOutput("stderr", exit.stderr),
+    ],
+    quotes: quoteEvidence(exit, error, unhandled),
+    messages: [call ?? fatal?.message].flatMap((message) => message?.id ?? []),
+    signature: error === null ? identifyExit(exit, unhandled) : identifyError(error),
+  };
+}
+
+function findFailedCall(
+  run: Run,
+  node: string,
+  { exit, error, errorAt }: ExitEvidence,
+  exitAt: Nanoseconds,
+): SendEvent | undefined {
+  if (error === null || isProgrammingError(error)) return undefined;
+  if (exit.timer !== undefined) return findTimedOutCall(run, node, exit.timer, exitAt);
+  return findRefusedCall(run, node, error, errorAt);
+}
+
+export function describeCall(call: SendEvent, frame: SourceLocation | null): Phrase {
+  // Omit the line if the previous sentence already named it.
+  const source = isFrameAt(frame, call.source) ? undefined : call.source;
+  return phrase("call-error-uncaught", { type: typeOf(call), callee: call.dest, source: source ?? null });
+}
+
+function listReply(run: Run, call: SendEvent, until: Nanoseconds): readonly SendEvent[] {
+  const reply = Journal.of(run).replyTo(call);
+  return reply === undefined || reply.at > until ? [] : [reply];
+}
+
+function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendEvent[] {
+  if (fatal === null) return [];
+  const request = findOwnRequest(run, fatal.message);
+  return request === undefined ? [fatal.message] : [request, fatal.message];
+}
+
+/**
+ * Finds the request that `message` answers. If no `msg_id` matches, uses the last message that the replier
+ * received, but only if it came from `message.dest`.
+ */
+function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
+  if (isClient(message.src)) return undefined;
+  const journal = Journal.of(run);
+  const input = findPrecedingInput(run, senderOf(message), journal.sendPosition(message));
+  return journal.requestOf(message) ?? (senderOf(input) === message.dest ? input : undefined);
+}
+
+function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {
+  if (unhandled !== null) return `unhandled ${typeOf(unhandled.message)}`;
+  return exit.signal ?? withoutNumbers(findLastLine(exit) ?? "");
+}
+
+/**
+ * Returns the stderr lines just before the exit. `exit.stderr` contains only the last lines, and a thread
+ * dump can push the error out of those, so the full logs are preferred.
+ */
+function readCrashOutput(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): readonly string[] {
+  const logs = readStderr(run, node).filter(({ at }) => at <= exitAt);
+  const last = logs.at(-1);
+  if (last === undefined || last.line !== exit.stderr.at(-1) || logs.length < exit.stderr.length)
+    return exit.stderr;
+  // Count back from the last line, because a process may exit long after its error. After a panic, tokio
+  // waits for the next message.
+  const firstRecent = logs.findIndex(({ at }) => at >= last.at - CRASH_OUTPUT_NS);
+  const lines = logs.map(({ line }) => line);
+  return sliceAtWholeTrace(lines, Math.min(firstRecent, lines.length - exit.stderr.length));
+}
+
+function collectLastWords(
+  run: Run,
+  node: string,
+  exit: Exit,
+  exitAt: Nanoseconds,
+  error: LoggedError | null,
+): Omit<LastWords, "isInTimer"> {
+  if (error === null) {
+    // Check stdout too, because some programs print their error there. In that case, stderr just ends with an
+    // ordinary log line.
+    const printed = exit.stdout.slice(-1).filter((line) => NO_HANDLER.test(line) && !line.startsWith("{"));
+    return { lines: [...printed, findLastLine(exit) ?? ""], frame: "", at: exitAt };
+  }
+  const frameLines =
+    error.frame === null ? [] : error.excerpt.filter((line) => !line.includes(error.message));
+  const logged = readStderr(run, node).findLast(
+    ({ at, line }) => at <= exitAt && line.includes(error.message),
+  );
+  return { lines: [error.message], frame: frameLines.join(" "), at: logged?.at ?? exitAt };
+}
+
+/** Returns the last nonblank stderr line, skipping Node.js's version footer. */
+function findLastLine({ stderr }: Exit): string | undefined {
+  return stderr.findLast((line) => line.trim() !== "" && !line.startsWith("Node.js v"));
+}
+
+function describeExit(node: string, exit: Exit, error: LoggedError | null): HeadlinePhrase {
+  if (error !== null) return phrase("crashed", { node, text: abbreviateError(error) });
+  if (exit.signal !== null) return phrase("killed-by-signal", { node, signal: exit.signal });
+  const status = exit.code ?? 0;
+  const lastLine = findLastLine(exit)?.replace(GO_LOG_TIMESTAMP, "");
+  if (lastLine === undefined) return phrase("exited-silently", { node, status });
+  return phrase("exited-with-message", { node, status, text: quoteExcerpt(lastLine, MAX_LAST_LINE_WORDS) });
+}
+
+/** Whether a peer's message has no type, perhaps because encoding dropped it. */
+function isFromPeerWithoutType(message: SendEvent): boolean {
+  return !isClient(message.src) && typeOf(message) === "";
+}
+
+function describeMissingHandler(node: string, message: SendEvent): HeadlinePhrase {
+  return phrase("exited-without-handler", { node, type: typeOf(message) });
+}
+
+export function abbreviateError({ message }: LoggedError): string {
+  return firstWords(message, MAX_ERROR_WORDS);
+}
+
+interface StatedFrame {
+  readonly facts: readonly Phrase[];
+  readonly lines: readonly SourceLocation[];
+}
+
+/** Names the innermost frame in user code, if there is one. */
+export function describeFrame(node: string, error: LoggedError | null): StatedFrame {
+  if (error === null || error.frame === null) return { facts: [], lines: [] };
+  return { facts: [phrase("raised-at", { node, ...error.frame })], lines: [error.frame] };
+}
+
+/** The fields to add to a `FindingCase` when a logged error caused the failure. */
+export interface ThrownError extends StatedFrame {
+  readonly signature: string;
+  readonly traits: OwnTraits | undefined;
+}
+
+export function describeThrownError(node: string, error: LoggedError): ThrownError {
+  // Blame the node only if the error has a stack frame. A logged error without a frame may be just a timeout.
+  const traits = error.frame === null ? undefined : NODE_MISTAKE;
+  return { ...describeFrame(node, error), signature: identifyError(error), traits };
+}
+
+/**
+ * Finds the logged exception behind an error reply. Libraries may catch a handler's exception, log it, and
+ * reply with its message.
+ */
+export function locateErrorReply(run: Run, reply: SendEvent | undefined): ThrownError | undefined {
+  const text = reply && bodyField(reply, "text");
+  if (reply === undefined || typeof text !== "string" || text === "") return undefined;
+  const [firstLine] = text.split("\n");
+  const errors = listOwnExceptions(listEntries(run, senderOf(reply)));
+  const error = errors.find(({ message }) => message.endsWith(`: ${firstLine}`));
+  return error?.frame ? describeThrownError(senderOf(reply), error) : undefined;
+}
+
+/**
+ * Describes the message that the node received before it exited. The wording does not claim that this message
+ * caused the exit.
+ */
+function describeInput(run: Run, node: string, { fatal, unhandled }: ExitEvidence): readonly Phrase[] {
+  if (fatal === null) {
+    const hadInput = Journal.of(run)
+      .deliveriesTo(node)
+      .some(({ message }) => !isUnread(run, message));
+    return hadInput ? [] : [phrase("exited-before-any-message", { node })];
+  }
+  const { message, awaitsReply } = fatal;
+  if (unhandled !== null && isFromPeerWithoutType(message))
+    return [phrase("sent-without-type", { node: senderOf(message) })];
+  const params = { type: typeOf(message), sender: senderOf(message) };
+  return [phrase(awaitsReply ? "request-open-at-exit" : "received-before-exit", params)];
+}
+
+const GO_CONCURRENT_MAP = /^fatal error: concurrent map/;
+const GO_FLOAT_ASSERTED_AS_INT = /interface \{\} is float64, not u?int/;
+
+/** Returns advice for Go panics that almost always come from the same mistake. */
+function adviseOnGoPanic(error: LoggedError | null): Phrase | null {
+  const text = error?.message ?? "";
+  if (GO_CONCURRENT_MAP.test(text)) return phrase("advice-guard-map");
+  if (GO_FLOAT_ASSERTED_AS_INT.test(text)) return phrase("advice-json-numbers-are-floats");
+  return null;
+}
+
+/**
+ * Matches the JSON parse errors that JavaScript, Go, Python and Rust report when the input contains a second
+ * value.
+ */
+const TEXT_AFTER_JSON =
+  /character after JSON|after top-level value|Extra data: line 2|trailing characters at line 2/;
+
+/** Recognises a node that parses a whole chunk of stdin as one message. */
+function adviseOnChunks(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): Phrase | null {
+  if (!exit.stderr.some((line) => TEXT_AFTER_JSON.test(line))) return null;
+  const journal = Journal.of(run);
+  const arrivals = journal
+    .deliveriesTo(node)
+    .map(({ position }) => journal.timeAt(position))
+    .filter((at) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
+  const haveComeTogether = arrivals.slice(1).some((at, index) => at - (arrivals[index] ?? 0) <= REACTION_NS);
+  return haveComeTogether ? phrase("advice-read-lines") : null;
+}
+
+/**
+ * Quotes the best available evidence. In order of preference: the error and its stack frame, the "no handler"
+ * line, or the end of stderr.
+ */
+function quoteEvidence(exit: Exit, error: LoggedError | null, unhandled: FatalMessage | null): Phrase[] {
+  if (error !== null) return quoteOutput("stderr", error.excerpt);
+  if (unhandled === null || unhandled.quotedIn === null) {
+    return quoteOutput("stderr", exit.stderr.slice(-MAX_QUOTED_STDERR_LINES));
+  }
+  const { message, quotedIn } = unhandled;
+  return [
+    phrase("detail-fatal-message", {
+      id: message.id,
+      body: truncateLine(printExactJson(viewReceivedBody(message))),
+    }),
+    ...quoteOutput(exit.stderr.includes(quotedIn) ? "stderr" : "stdout", [quotedIn]),
+  ];
+}
+
+function quoteOutput(stream: string, lines: readonly string[]): Phrase[] {
+  return lines.map((line) => phrase("detail-output", { stream, line }));
+}

@@ -1,0 +1,183 @@
+/**
+ * Lists the messages that nodes sent for a client's operation, each with its reply and its outcome.
+ *
+ * A message does not name the client request that caused it, and its payload may be unreadable. We attribute
+ * a message to a request if the node sent it while handling the request, and one of these holds:
+ *
+ * - It was sent right after the request arrived, or right after an attributed message got its reply.
+ * - It may carry the operation's data.
+ * - It is a service call that may concern the operation's key.
+ */
+import {
+  bodyField,
+  type Datum,
+  exchangeOf,
+  findOutcome,
+  isClient,
+  isService,
+  Journal,
+  type Nanoseconds,
+  type Operation,
+  type Run,
+  type SendEvent,
+  senderOf,
+  type TracePosition,
+  typeOf,
+} from "@gossip-glomers/trace";
+import { mayCarry } from "./carriers.ts";
+import { fingerprintMessage } from "./message-body.ts";
+import { findInvocation } from "./operations.ts";
+import { KEY_DOES_NOT_EXIST, printKey } from "./service-calls.ts";
+import { mayConcernKey } from "./service-keys.ts";
+
+export interface HandlerExchange {
+  readonly request: SendEvent;
+  readonly reply: SendEvent | undefined;
+  /**
+   * "lost" if the network dropped either message. "open" if the handler replied before this request was
+   * answered.
+   */
+  readonly outcome: "answered" | "refused" | "lost" | "open";
+}
+
+/** A request, and the position at which its handler replied or its client gave up. */
+interface Handler {
+  readonly request: SendEvent;
+  readonly end: TracePosition;
+}
+
+interface FailureSubject {
+  readonly data: Datum;
+  readonly key: string | undefined;
+}
+
+/**
+ * If a node sends a message within this time of receiving another, we treat the send as a reaction. We also
+ * look for replication messages for this long after a handler replies.
+ */
+export const REACTION_NS: Nanoseconds = 1e6;
+
+/**
+ * Returns the exchanges that the client's node started for the operation. If the node waited for a peer's
+ * reply, that peer's exchanges are listed next.
+ *
+ * @param key selects one key, if the operation has several
+ */
+export function listHandlerExchanges(
+  run: Run,
+  operation: Operation,
+  key?: string,
+): readonly HandlerExchange[] {
+  const journal = Journal.of(run);
+  const { request } = exchangeOf(run, operation.index);
+  if (request === undefined || !run.deliveries.has(request.id)) return [];
+  const reply = exchangeOf(run, operation.index).reply ?? journal.replyTo(request);
+  const end = reply === undefined ? journal.positionAt(operation.time + 1) - 1 : journal.sendPosition(reply);
+  const subject = { data: key ?? findInvocation(run, operation).value, key };
+
+  const exchanges: HandlerExchange[] = [];
+  const peerEndsByRequest = new Map<string, TracePosition>();
+  for (const exchange of listOwnExchanges(run, { request, end }, subject)) {
+    exchanges.push(exchange);
+    if (exchange.reply === undefined || exchange.outcome === "open") continue;
+    const peer = { request: exchange.request, end: journal.sendPosition(exchange.reply) };
+    // Skip a duplicate request if the peer is still handling an earlier copy. In a forwarding loop, thousands
+    // of handlers overlap, and we would list the same messages for every handler.
+    const fingerprint = fingerprintMessage(peer.request);
+    if (journal.arrivalPosition(peer.request) < (peerEndsByRequest.get(fingerprint) ?? 0)) continue;
+    peerEndsByRequest.set(fingerprint, peer.end);
+    exchanges.push(...listOwnExchanges(run, peer, subject));
+  }
+  return exchanges;
+}
+
+export function hasFailed({ outcome }: HandlerExchange): boolean {
+  return outcome === "lost" || outcome === "refused";
+}
+
+/**
+ * Follows a chain of calls and replies back to the message that started the chain. Each call must directly
+ * follow exactly one incoming message. Otherwise the trigger is ambiguous, and we return undefined.
+ */
+export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
+  const journal = Journal.of(run);
+  let reaction = call;
+  for (;;) {
+    const input = findOnlyInput(run, reaction);
+    if (input === undefined) return undefined;
+    const earlierCall = journal.requestOf(input);
+    if (earlierCall === undefined) return input;
+    if (earlierCall.id >= reaction.id) return undefined;
+    reaction = earlierCall;
+  }
+}
+
+/**
+ * Returns the message that the sender received just before `sent`. Returns undefined if there were none or
+ * several.
+ */
+export function findOnlyInput(run: Run, sent: SendEvent): SendEvent | undefined {
+  const journal = Journal.of(run);
+  const since = journal.positionAt(sent.at - REACTION_NS);
+  const [input, ...rivals] = journal.deliveriesBetween(senderOf(sent), since, journal.sendPosition(sent));
+  return rivals.length === 0 ? input?.message : undefined;
+}
+
+function listOwnExchanges(run: Run, handler: Handler, subject: FailureSubject): readonly HandlerExchange[] {
+  const journal = Journal.of(run);
+  const node = handler.request.dest;
+  const start = journal.arrivalPosition(handler.request);
+  const afterReply = journal.positionAt(journal.timeAt(handler.end) + REACTION_NS) - 1;
+  const inputs = new Set([handler.request]);
+  const exchanges: HandlerExchange[] = [];
+  for (const request of journal.sentBetween(node, start, Math.max(handler.end, afterReply))) {
+    if (isClient(request.dest) || request.dest === node || journal.requestOf(request) !== undefined) continue;
+    const isDuringHandling = journal.sendPosition(request) <= handler.end;
+    const isOwn =
+      isReaction(journal, request, inputs) || (isDuringHandling && isAbout(run, request, subject));
+    if (!isOwn) continue;
+    const reply = journal.replyTo(request);
+    if (reply !== undefined) inputs.add(reply);
+    if (isService(request.dest) && !isAbout(run, request, subject)) continue;
+    if (isUpdateForSend(journal, request, handler)) continue;
+    exchanges.push({ request, reply, outcome: classifyOutcome(run, request, handler.end) });
+  }
+  return exchanges;
+}
+
+function isReaction(journal: Journal, message: SendEvent, inputs: ReadonlySet<SendEvent>): boolean {
+  const since = journal.positionAt(message.at - REACTION_NS);
+  const lastInput = journal.deliveriesBetween(senderOf(message), since, journal.sendPosition(message)).at(-1);
+  return lastInput !== undefined && inputs.has(lastInput.message);
+}
+
+/**
+ * Whether `call` is a service update made while the node was handling both a poll and a `send`. Such an
+ * update belongs to the `send`, because a poll stores nothing.
+ */
+function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): boolean {
+  if (typeOf(handler.request) !== "poll" || !isService(call.dest) || typeOf(call) === "read") return false;
+  const sentAt = journal.sendPosition(call);
+  return journal.deliveriesBetween(senderOf(call), 0, sentAt).some(({ message }) => {
+    const reply = typeOf(message) === "send" ? journal.replyTo(message) : undefined;
+    return reply !== undefined && sentAt < journal.sendPosition(reply);
+  });
+}
+
+function isAbout(run: Run, message: SendEvent, { data, key }: FailureSubject): boolean {
+  if (!isService(message.dest)) return mayCarry(message, data);
+  return key === undefined || mayConcernKey(run, printKey(message), key);
+}
+
+function classifyOutcome(
+  run: Run,
+  request: SendEvent,
+  handlerEnd: TracePosition,
+): HandlerExchange["outcome"] {
+  const { kind, reply } = findOutcome(run, request);
+  if (kind === "request-lost" || kind === "reply-lost") return "lost";
+  if (reply === undefined) return "open";
+  // "No such key" is an ordinary result of a read.
+  if (kind === "refused" && bodyField(reply, "code") !== KEY_DOES_NOT_EXIST) return "refused";
+  return Journal.of(run).arrivalPosition(reply) <= handlerEnd ? "answered" : "open";
+}

@@ -1,0 +1,56 @@
+/**
+ * Finds the RPCs that a logged timeout may refer to. The error has no stack trace, and names only the
+ * request's type and receiver.
+ */
+import {
+  findDisturbance,
+  findOutcome,
+  hasReturned,
+  isIgnored,
+  Journal,
+  type LogEvent,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/trace";
+import { isSameLocation } from "./same-location.ts";
+
+/**
+ * Returns the first RPC that could have caused a logged timeout. Returns undefined if the candidates do not
+ * share one source line.
+ */
+export function findUnreturnedCall(run: Run, log: LogEvent): SendEvent | undefined {
+  return pickFromOneLine(listUnreturnedCalls(run, log));
+}
+
+/**
+ * Whether a logged timeout happened because a fault dropped or delayed the RPC or its reply. We do not blame
+ * the fault if any receiver ignored an RPC of the same type.
+ */
+export function isTimeoutUnderFault(run: Run, log: LogEvent): boolean {
+  const journal = Journal.of(run);
+  const isHindered = (message: SendEvent | undefined): boolean => {
+    const disturbance = message && findDisturbance(run, message);
+    return disturbance !== undefined && disturbance.kind !== "repeated";
+  };
+  const hindered = listUnreturnedCalls(run, log).find(
+    (call) => isHindered(call) || isHindered(journal.replyTo(call)),
+  );
+  if (hindered === undefined) return false;
+  return !journal.sentBy(log.node).some((call) => typeOf(call) === typeOf(hindered) && isIgnored(run, call));
+}
+
+function listUnreturnedCalls(run: Run, { node, at, thrown }: LogEvent): readonly SendEvent[] {
+  if (thrown?.timedOutCall === undefined) return [];
+  const { type, dest } = thrown.timedOutCall;
+  const journal = Journal.of(run);
+  return journal
+    .sentBy(node)
+    .filter((call) => call.at < at && call.dest === dest && typeOf(call) === type && journal.isRequest(call))
+    .filter((call) => !hasReturned(findOutcome(run, call, at)));
+}
+
+export function pickFromOneLine([first, ...others]: readonly SendEvent[]): SendEvent | undefined {
+  const isSameLine = ({ source }: SendEvent) => isSameLocation(source, first?.source);
+  return others.every(isSameLine) ? first : undefined;
+}

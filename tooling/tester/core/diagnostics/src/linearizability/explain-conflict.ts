@@ -1,0 +1,215 @@
+/**
+ * Explains a register on which operations contradict each other.
+ *
+ * The checker's witness reduces the key's history to a *conflict*, such as "5 was written, and then 3 was
+ * read". If the trace shows no cause, the generic explanation in ../model/ is used.
+ */
+import {
+  type ClientRegisterOp,
+  type DeadEnd,
+  findRegisterDeadEnd,
+  findRegisterWitness,
+  findWitnessAmongWrites,
+  formatValue,
+  isSameDatum,
+  type RegisterResult,
+  readErrorName,
+} from "@gossip-glomers/checkers";
+import { lazily, type Run } from "@gossip-glomers/trace";
+import { buildCase } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
+import { explainReadOfService } from "../causes/missed-write.ts";
+import { explainRestart } from "../causes/restart.ts";
+import { nameHandler } from "../evidence/handling.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
+import { stateCause } from "../finding/cause.ts";
+import { describeState, quoteUncertainStates } from "../model/findings.ts";
+import type { WitnessOperation } from "../steps/witness-operation.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { phrase } from "../wording/phrase.ts";
+import { explainAppliedFailure, findFailureThatResolves } from "./applied-failure.ts";
+import { chooseHeadline } from "./headline.ts";
+import { explainLocalAnswer } from "./local-answer.ts";
+import { findMissedUpdate, followsAllSuppliers, listSuppliers } from "./missed-update.ts";
+import {
+  type Conflict,
+  describeCall,
+  listRegisterCalls,
+  mayHaveWritten,
+  type RegisterCall,
+} from "./operations.ts";
+
+export interface ExplainedConflict {
+  readonly hasCause: boolean;
+  /** A small set of operations that contradict each other. Empty if there is no such set. */
+  readonly witness: readonly ClientRegisterOp[];
+  /** These two functions are lazy because they run a search. */
+  readonly findDeadEnd: () => DeadEnd | null;
+  readonly buildCase: () => FindingCase;
+}
+
+/** @param blocked the first operation that cannot be linearized */
+export function explainConflict(
+  run: Run,
+  register: RegisterResult,
+  blocked: ClientRegisterOp,
+): ExplainedConflict {
+  const explained = explainWitness(run, register, blocked, findRegisterWitness(register.ops, blocked) ?? []);
+  // The second kind of witness can be large, and would push a cause out of the diagram.
+  if (explained.hasCause || explained.witness.length > 0) return explained;
+  const witness = findWitnessAmongWrites(register.ops, blocked);
+  return witness === null ? explained : explainWitness(run, register, blocked, witness);
+}
+
+function explainWitness(
+  run: Run,
+  register: RegisterResult,
+  blocked: ClientRegisterOp,
+  witness: readonly ClientRegisterOp[],
+): ExplainedConflict {
+  const findDeadEnd = lazily(() => findRegisterDeadEnd(register.ops, blocked));
+  const explained = { witness, findDeadEnd, hasCause: false };
+  const history = listRegisterCalls(run).filter((call) => isSameDatum(call.key, register.key));
+  const unlinearizable = history.find(({ end }) => end.index === blocked.end.index);
+  if (unlinearizable === undefined) {
+    const headline = phrase("key-not-linearizable", { key: formatValue(register.key) });
+    return { ...explained, buildCase: () => ({ headline }) };
+  }
+  const partners = history
+    .filter((call) => call !== unlinearizable && witness.some(({ end }) => end.index === call.end.index))
+    .sort((a, b) => a.end.index - b.end.index);
+  const conflict = { history, partners, unlinearizable };
+
+  const failure = findFailureThatResolves(run, register.ops, conflict);
+  if (failure !== undefined) {
+    return { ...explained, hasCause: true, buildCase: () => explainAppliedFailure(run, failure) };
+  }
+  const stale = findStaleResult(run, conflict);
+  if (stale !== undefined) return { ...explained, hasCause: true, buildCase: stale };
+  const update = findLastUpdate(conflict);
+  const cause = findCause(run, conflict, update);
+  return {
+    ...explained,
+    hasCause: cause !== undefined,
+    buildCase: () => {
+      if (cause !== undefined) return presentConflict(run, conflict, update, cause);
+      const caveats = witness.length === 0 ? [phrase("register-witness-not-found")] : [];
+      const deadEnd = findDeadEnd();
+      if (deadEnd === null) return { ...presentConflict(run, conflict, update, cause), because: caveats };
+      const { facts, named } = describeState(run, deadEnd, partners);
+      const calls = history.filter((call) =>
+        named.some(({ invocation }) => invocation.index === call.invocation.index),
+      );
+      const built = presentConflict(run, conflict, update, cause, calls);
+      return { ...built, because: [...facts, ...caveats], details: quoteUncertainStates(deadEnd) };
+    },
+  };
+}
+
+/**
+ * Searches the conflict for a provably stale result with a known cause. Tries every operation, because the
+ * checker may get stuck at a correct operation that merely exposes an earlier stale result.
+ */
+function findStaleResult(run: Run, conflict: Conflict): (() => FindingCase) | undefined {
+  const { history, partners, unlinearizable } = conflict;
+  for (const stale of [unlinearizable, ...partners.toReversed()]) {
+    const update = findMissedUpdate(history, stale);
+    if (update === undefined) continue;
+    const pair = { history, partners: [update], unlinearizable: stale };
+    const cause = findCause(run, pair, update);
+    if (cause !== undefined) return () => presentConflict(run, pair, update, cause);
+  }
+  return undefined;
+}
+
+/** @param named further operations that the text names. They take precedence if the diagram lacks room. */
+function presentConflict(
+  run: Run,
+  conflict: Conflict,
+  update: RegisterCall | undefined,
+  cause: CauseWithFaults | undefined,
+  named: readonly RegisterCall[] = [],
+): FindingCase {
+  const { partners, unlinearizable } = conflict;
+  const key = formatValue(unlinearizable.key);
+  // If the witness is a single operation, also show the preceding update for context.
+  const showsUpdate = update !== undefined && (cause !== undefined || partners.length === 0);
+  const others = new Set([...partners.toReversed(), ...(showsUpdate ? [update] : [])]);
+  const operations = [
+    describeCall(unlinearizable, { isWrong: true }),
+    // A completion after the wrong reply would explain nothing.
+    ...named.map((call) =>
+      call.end.index < unlinearizable.end.index ? describeCall(call) : { operation: call.invocation },
+    ),
+    ...[...others].map((call) => describeCall(call)),
+    ...listUndrawnWriter(run, conflict, others),
+  ];
+  return buildCase({
+    headline: chooseHeadline(run, conflict),
+    ...stateCause(cause),
+    steps: listWitnessSteps(run, { operations, cause, key }),
+    at: unlinearizable.end.time,
+    operations: [...partners, unlinearizable].map(({ end }) => end.index),
+  });
+}
+
+/**
+ * Returns the latest update that may have written a wrong read's value, so that the user sees the value's
+ * origin. Returns nothing if the diagram already shows such an update. The checker's witness includes the
+ * update only if the proof needs it. If no update may have written the value, returns a failed one that tried.
+ */
+function listUndrawnWriter(
+  run: Run,
+  { history, unlinearizable }: Conflict,
+  drawn: ReadonlySet<RegisterCall>,
+): readonly WitnessOperation[] {
+  if (unlinearizable.f !== "read") return [];
+  const suppliers = listSuppliers(history, unlinearizable).filter(
+    ({ request }) => request === undefined || run.deliveries.has(request.id),
+  );
+  if (suppliers.some((supplier) => drawn.has(supplier))) return [];
+  const writer = suppliers.at(-1) ?? history.findLast((call) => isFailedSupplier(call, unlinearizable));
+  return writer === undefined ? [] : [{ operation: writer.end }];
+}
+
+/** Ignores a cas that found another value or no key. Such a failure is routine, and rarely has an effect. */
+function isFailedSupplier(call: RegisterCall, read: RegisterCall): boolean {
+  if (call.outcome !== "fail" || call.f === "read" || call.invokedAt > read.completedAt) return false;
+  const isRoutine = ["precondition-failed", "key-does-not-exist"].includes(readErrorName(call.end) ?? "");
+  return !isRoutine && isSameDatum(call.newValue, read.expected);
+}
+
+/**
+ * Finds the update that `unlinearizable` should have seen. Takes the last operation in the witness that
+ * completed before `unlinearizable` began. If that operation only read a value, returns the update that wrote
+ * the value.
+ */
+function findLastUpdate({ history, partners, unlinearizable }: Conflict): RegisterCall | undefined {
+  const precedes = ({ completedAt }: RegisterCall) => completedAt < unlinearizable.invokedAt;
+  const updates = history.filter((call) => call !== unlinearizable && mayHaveWritten(call));
+  const fresh = partners.findLast(precedes) ?? updates.findLast(precedes);
+  if (fresh === undefined || fresh.written !== undefined) return fresh;
+  return updates.findLast(
+    ({ invokedAt, written }) => invokedAt < fresh.completedAt && isSameDatum(written, fresh.expected),
+  );
+}
+
+function findCause(
+  run: Run,
+  { history, partners, unlinearizable: stale }: Conflict,
+  update: RegisterCall | undefined,
+): CauseWithFaults | undefined {
+  if (update === undefined || stale.f === "write") return undefined;
+  const node = nameHandler(run, stale.end);
+  const restart = explainRestart(run, node, update.end.time, stale.end.time);
+  if (stale.outcome === "ok" && isSameDatum(update.written, stale.expected)) return restart;
+  const atService =
+    stale.f === "read" ? explainReadOfService(run, stale.end, formatValue(stale.key)) : undefined;
+  const known = atService ?? restart;
+  if (known !== undefined) return known;
+  // If one node executed both `update` and `stale`, require proof that `stale` missed the update. Without
+  // proof, the returned value may have come from a later update.
+  const isSurelyMissed = partners.includes(update) && followsAllSuppliers(history, stale, update);
+  if (!isSurelyMissed && nameHandler(run, update.end) === node) return undefined;
+  return explainLocalAnswer(run, stale, update);
+}

@@ -1,0 +1,153 @@
+/**
+ * Quotes a node's log lines about the message blamed for a failure. The log often says why the node did
+ * nothing:
+ *
+ *     stderr of n3 at 0.001 s: gossip from n0 failed with error 10: unknown message type gossip
+ *
+ * A line is about a message if it came before the node's next input, or if it names the message's type and
+ * sender. For an unanswered request, we also quote the node's most frequent line during the wait.
+ */
+import {
+  type ClientRequest,
+  groupBy,
+  isBetweenNodes,
+  isClient,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/trace";
+import { findPrecedingInput } from "../evidence/request-trail.ts";
+import type { Quote, Step } from "../finding/story.ts";
+import type { FailureSubject } from "../finding/subject.ts";
+import { truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import {
+  isMessageRecord,
+  type LogEntry,
+  listEntries,
+  listEntriesWhileOpen,
+  MAX_SEARCHED_CHARS,
+  saysSomething,
+} from "./entries.ts";
+import { findCountedError, isQuotedIn, quoteSourceLine, withoutNumbers } from "./logged-errors.ts";
+import { quoteLogs } from "./stderr.ts";
+
+/** A line logged later than this probably comes from a timer. */
+const MAX_DELAY_NS: Nanoseconds = 1e8;
+
+/**
+ * Returns `ownQuotes` plus the log lines that relate to the story.
+ *
+ * @param stated the story's sentences. Log lines quoted in these sentences are not added again.
+ */
+export function addLogQuotes(
+  run: Run,
+  { waiting }: FailureSubject,
+  steps: readonly Step[],
+  stated: readonly Phrase[],
+  ownQuotes: readonly Quote[],
+): readonly Quote[] {
+  const quotes = [...ownQuotes, ...quoteLogAbout(run, steps, [...stated, ...ownQuotes])];
+  const [first, ...repeats] = waiting === undefined ? [] : findMostRepeated(run, waiting);
+  if (first === undefined || repeats.length === 0) return quotes;
+  const line = truncateLine(first.line);
+  const isRepeat = (quote: Quote): boolean =>
+    quote.id === "detail-stderr" && withoutNumbers(quote.params.line) === withoutNumbers(line);
+  const counted = phrase("detail-stderr-repeated", { node: first.node, count: repeats.length + 1, line });
+  return [...quotes.filter((quote) => !isRepeat(quote)), counted];
+}
+
+/**
+ * Groups the log lines that differ only in numbers, and returns the largest group. Skips errors, because
+ * logged-errors.ts counts those for the whole run. Also skips a line that always follows a peer's own
+ * message, such as a heartbeat, because it is about that message.
+ */
+function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[] {
+  const entries = listEntriesWhileOpen(run, request).filter(
+    (entry) => saysSomething(entry) && findCountedError(run, entry) === null,
+  );
+  const groups = [...groupBy(entries, ({ line }) => withoutNumbers(line)).values()];
+  const related = groups.filter((group) => !group.every((entry) => followsPeerRequest(run, entry)));
+  return related.sort((a, b) => b.length - a.length)[0] ?? [];
+}
+
+function followsPeerRequest(run: Run, { node, position }: LogEntry): boolean {
+  const journal = Journal.of(run);
+  const last = findPrecedingInput(run, node, position);
+  if (last === undefined) return false;
+  // Several messages may have arrived at that instant.
+  const start = journal.positionAt(journal.timeAt(journal.arrivalPosition(last)));
+  const inputs = journal.deliveriesBetween(node, start, position);
+  return inputs.some(({ message }) => isBetweenNodes(message) && !journal.isReply(message));
+}
+
+function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase[]): readonly Quote[] {
+  const entries = findEntries(run, steps);
+  for (const entry of entries) {
+    const counted = findCountedError(run, entry);
+    if (counted === null) continue;
+    if (isQuotedIn(stated, counted.error)) return [];
+    return [{ ...counted.sentence, repeats: "log" }, ...quoteSourceLine(counted.error)];
+  }
+  const quoted = stated.flatMap((fact) => (fact.id === "detail-stderr" ? fact.params.at : []));
+  return quoteLogs(
+    entries
+      .slice(-1)
+      .filter(saysSomething)
+      .filter(({ at }) => !quoted.includes(at)),
+  );
+}
+
+/**
+ * Finds the log entries about the blamed step. If that step is a reply, looks for entries about the node's
+ * earlier inputs instead. The bug may be in the handler of any of those inputs.
+ */
+function findEntries(run: Run, steps: readonly Step[]): readonly LogEntry[] {
+  const marked = steps.find(({ isGuilty }) => isGuilty);
+  if (marked === undefined) return [];
+  const getMessage = ({ message }: Step) => (message === undefined ? undefined : run.messages.get(message));
+  const markedMessage = getMessage(marked);
+  if (markedMessage !== undefined && !isClient(markedMessage.dest))
+    return listEntriesAbout(run, markedMessage);
+
+  const earlier = steps.slice(0, steps.indexOf(marked)).flatMap((step) => getMessage(step) ?? []);
+  const isSilent = marked.role === "silence";
+  for (const message of earlier.filter(({ dest }) => dest === marked.node).toReversed()) {
+    if (isClient(message.src) && !isSilent) continue;
+    const entries = listEntriesAbout(run, message).filter(
+      (entry) => isSilent || names(entry, typeOf(message)) || findCountedError(run, entry) !== null,
+    );
+    if (entries.length > 0) return entries;
+  }
+  return [];
+}
+
+function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
+  const journal = Journal.of(run);
+  const arrival = journal.arrivalPosition(message);
+  const latest = journal.timeAt(arrival) + MAX_DELAY_NS;
+  const following = listEntries(run, message.dest)
+    .filter(({ position, at }) => position > arrival && at <= latest)
+    .filter((entry) => !isMessageRecord(entry));
+  const nextInput = journal.deliveriesTo(message.dest).find(({ position }) => position > arrival);
+  const immediate = following.filter(
+    ({ position }) => nextInput === undefined || position < nextInput.position,
+  );
+  // In real time, the node may receive its next input before it logs this message. So also accept a later
+  // line that names the message's type and sender.
+  const isNamed = (entry: LogEntry) => names(entry, typeOf(message)) && names(entry, message.src);
+  const named = following.find(isNamed);
+  return named === undefined || immediate.includes(named) ? immediate : [named];
+}
+
+function names({ line }: LogEntry, word: string): boolean {
+  return (
+    word !== "" &&
+    line
+      .slice(0, MAX_SEARCHED_CHARS)
+      .split(/[^\w-]+/)
+      .includes(word)
+  );
+}

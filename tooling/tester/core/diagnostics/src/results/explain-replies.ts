@@ -1,0 +1,38 @@
+/**
+ * Warns about replies that are missing, duplicated, misaddressed, or have an unknown error code. Detecting
+ * these problems requires the run's messages. The checks apply to every workload, and Maelstrom has no
+ * equivalent.
+ */
+import type { CheckOptions } from "@gossip-glomers/checkers";
+import type { Operation, Run } from "@gossip-glomers/trace";
+import { isTimeout } from "../exceptions/client-failure.ts";
+import type { Finding } from "../finding/finding.ts";
+import { explainInvalidErrorCodes } from "../replies/error-codes.ts";
+import { explainUnmatchedReplies } from "../replies/explain-unmatched-replies.ts";
+import { explainDuplicateReplies } from "../triage/duplicate-reply.ts";
+import { explainMissingReplies } from "../triage/no-reply.ts";
+
+/**
+ * The expensive searches run only if the history contains timeouts or failures.
+ */
+export function explainReplies(
+  run: Run,
+  { lateness = 0, maelstromCompat = false }: Partial<CheckOptions> = {},
+  waiting: ReadonlySet<number> = new Set(),
+): readonly Finding[] {
+  const hasTimeouts = run.history.some((op) => mayLackReply(run, op));
+  const hasFailures = run.history.some((op) => op.error !== undefined || op.exception !== undefined);
+  return [
+    ...(hasTimeouts
+      ? [...explainMissingReplies(run, lateness, waiting), ...explainUnmatchedReplies(run)]
+      : []),
+    ...explainDuplicateReplies(run, maelstromCompat),
+    ...(hasFailures ? explainInvalidErrorCodes(run) : []),
+  ];
+}
+
+function mayLackReply(run: Run, op: Operation): boolean {
+  // Skip injected faults and Kafka client crashes. They also have the type `info`, but they send no request.
+  if (op.process === "nemesis" || op.f === "crash") return false;
+  return op.type === "info" || isTimeout(run, op);
+}

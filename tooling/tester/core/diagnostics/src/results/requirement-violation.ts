@@ -1,0 +1,61 @@
+/** Explains a run that the checkers accept, but that violates a challenge requirement or misses a limit. */
+import { clientRequests, type Run } from "@gossip-glomers/trace";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { explainSkip } from "../triage/no-reply.ts";
+import { explainFirstException } from "../triage/uncaught-error.ts";
+import { phrase } from "../wording/phrase.ts";
+
+/**
+ * Describes a violated requirement in the challenge's own words. The message ids point to one example of the
+ * violation.
+ */
+export interface RequirementViolation {
+  readonly headline: string;
+  readonly because: string;
+  /** The id of a client's request whose reply is wrong, or missing. */
+  readonly request?: number | undefined;
+  /**
+   * The ids of other messages to show. If `request` is set, the last of these messages is marked as the root
+   * cause.
+   */
+  readonly messages: readonly number[];
+}
+
+export function explainRequirementViolation(
+  run: Run,
+  kind: "disqualified" | "missed-limit",
+  violation: RequirementViolation,
+): readonly Finding[] {
+  const headline = phrase("challenge-unmet", { text: violation.headline });
+  const demand = phrase("challenge-demand", { text: violation.because });
+  // If a node threw an exception, explain that, as for any failed run.
+  const exception = explainFirstException(run);
+  if (exception !== undefined) {
+    const because = [demand, exception.headline, ...(exception.because ?? [])];
+    return buildFindings(run, kind, "error", [{ ...exception, headline, because }]);
+  }
+  const shown = showCase(run, violation);
+  const because = [...(shown.because ?? []), demand];
+  return buildFindings(run, kind, "error", [
+    { ...shown, headline, because, signature: shown.signature ?? kind },
+  ]);
+}
+
+/**
+ * Whether the finding points to a specific code execution. Only then is it worth recording source lines. For
+ * a `missed-limit` finding, this requires that a node raised an error.
+ */
+export function hasExecution({ kind, story }: Finding): boolean {
+  return kind === "disqualified" || (kind === "missed-limit" && story.failedAt !== undefined);
+}
+
+function showCase(run: Run, violation: RequirementViolation): Omit<FindingCase, "headline"> {
+  const asked = clientRequests(run).find(({ request }) => request.id === violation.request);
+  const messages = violation.messages.flatMap((id) => run.messages.get(id) ?? []);
+  if (asked === undefined) return { steps: listWitnessSteps(run, { messages }) };
+  if (asked.hasTimedOut) return explainSkip(run, asked);
+  const cause = { facts: [], cited: messages };
+  return { steps: listWitnessSteps(run, { messages: [asked.request], symptom: asked.reply, cause }) };
+}

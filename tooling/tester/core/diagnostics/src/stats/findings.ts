@@ -1,0 +1,116 @@
+/**
+ * Explains an operation type that never succeeded. Maelstrom considers such a run invalid. The story shows
+ * only one attempt, because the others usually fail the same way.
+ *
+ * If nothing succeeded at all, no single handler is to blame. One finding then covers all types, and also
+ * shows the last exchange between the nodes.
+ */
+import { isAskedAgain, readAskedType, type StatsAnalysis, type Tally } from "@gossip-glomers/checkers";
+import type { Operation, Run } from "@gossip-glomers/trace";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings } from "../cases/build-findings.ts";
+import { operationMessageIds } from "../evidence/operations.ts";
+import type { Finding } from "../finding/finding.ts";
+import { explainFailedOperation } from "../replies/failed-operation.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { phrase } from "../wording/phrase.ts";
+import { foundNodeDown, listFailures, listKillsByTest } from "./expected-failures.ts";
+import { findLateFailure } from "./late-failure.ts";
+import { explainStall } from "./stalled-cluster.ts";
+
+export function explainStats(
+  run: Run,
+  { neverOk }: StatsAnalysis,
+  severity: Finding["severity"],
+): readonly Finding[] {
+  const tallies = [...neverOk.values()];
+  // A `fail` of a type outside `neverOk` may be a valid answer, such as "the queue is empty".
+  const hasNothingSucceeded = run.history.every(
+    ({ type, f }) => neverOk.has(f) || (type !== "ok" && type !== "fail"),
+  );
+  if (severity === "error" && hasNothingSucceeded) return explainNeverOk(run, tallies, severity);
+  return tallies.flatMap((tally) => explainNeverOk(run, [tally], severity));
+}
+
+/**
+ * Advises a shorter `--nemesis-interval`. With the default of 10 s, a short run may end before a killed node
+ * restarts.
+ */
+const RESTART_SOONER = phrase("advice-shorter-nemesis-interval");
+
+/** @param tallies - one for each type that the finding covers */
+function explainNeverOk(
+  run: Run,
+  tallies: readonly Tally[],
+  severity: Finding["severity"],
+): readonly Finding[] {
+  const firsts = tallies.flatMap(({ first }) => first ?? []);
+  const types = new Set(firsts.map(({ f }) => f));
+  const isBeforeFinalPhase = isServedOnlyInFinalPhase(run, firsts);
+  const failures = listFailures(run).filter(({ f, final }) => types.has(f) && !(isBeforeFinalPhase && final));
+  const [first] = failures;
+  if (first === undefined) return [];
+  const late = severity === "error" ? findLateFailure(run, failures) : undefined;
+  const example = late?.failure ?? first;
+  const explanation = explainFailedOperation(run, example);
+  const exchange = late?.exchange ?? [];
+  const hasCause = explanation.lines !== undefined || explanation.steps.some(({ isGuilty }) => isGuilty);
+  const stall = exchange.length === 0 || hasCause ? undefined : explainStall(run, example);
+
+  const type = example.f;
+  const node = run.operationEvents.get(example.index)?.node;
+  const isOneType = tallies.length === 1;
+  const request = { type, ...(node !== undefined && { node }) };
+  const introduction =
+    example === first
+      ? phrase("first-to-fail", { ...request, ...(isOneType && { isTypeInHeadline: true }) })
+      : phrase("still-failing", { ...request, at: example.time });
+  const facts = [introduction, ...explanation.facts, ...(stall?.facts ?? [])];
+
+  const attempts = failures.filter(({ f }) => f === type);
+  const wasKilled = listKillsByTest(run).length > 0 && foundNodeDown(run, example);
+  const downCount = attempts.filter((attempt) => foundNodeDown(run, attempt)).length;
+  // Say how many attempts found the node down. "n0 was down" describes only one attempt, but readers could
+  // assume that it explains every failure.
+  if (wasKilled && attempts.length > 1)
+    facts.push(phrase("attempts-found-node-down", { name: type, count: downCount }));
+  const wasMostlyDown = wasKilled && downCount > attempts.length / 2;
+
+  // Also cite each type's first failure, because triage uses it to find another finding with the same cause.
+  const operations = [...new Set([example, ...firsts].map(({ index }) => index))];
+  const exchangeSteps = listWitnessSteps(run, { cause: stall, messages: exchange });
+  return buildFindings(run, "never-ok", severity, [
+    buildCase({
+      ...explanation,
+      headline: phrase("never-succeeded", {
+        type,
+        attemptCount: attempts.length,
+        ...(!isOneType && { countOfAllTypes: failures.length }),
+        ...(isBeforeFinalPhase && { isBeforeFinalPhase }),
+      }),
+      facts,
+      advice: wasMostlyDown ? RESTART_SOONER : undefined,
+      steps: [...explanation.steps, ...exchangeSteps],
+      // The choice of example must not make two runs look like different failures.
+      signature: "first-to-fail",
+      at: first.time,
+      operations,
+      messages: operations.flatMap((index) => operationMessageIds(run, index)),
+    }),
+  ]);
+}
+
+/**
+ * Whether the final phase has a success that the tallies exclude. The finding must then describe only the
+ * earlier requests.
+ *
+ * @param firsts - the first failure of each type that the finding covers
+ */
+function isServedOnlyInFinalPhase(run: Run, firsts: readonly Operation[]): boolean {
+  if (firsts.some(({ final }) => final === true)) return false;
+  return run.history.some((op) => {
+    if (op.final !== true || op.type !== "ok") return false;
+    const type = isAskedAgain(op) ? readAskedType(op) : op.f;
+    return firsts.some(({ f }) => f === type);
+  });
+}

@@ -1,0 +1,145 @@
+/** Selects and orders the steps of a story. */
+import {
+  bodyField,
+  findDisturbance,
+  isUnread,
+  Journal,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/trace";
+import { findMixedRow, findOddOutcome } from "../conversation/conversation.ts";
+import { findServiceCall, isStaleRead } from "../evidence/service-calls.ts";
+import type { Step, StepFields } from "../finding/story.ts";
+import type { NestedPhrase } from "../wording/params.ts";
+import type { Params, PhraseId } from "../wording/phrase.ts";
+import type { StepOutcome } from "../wording/phrases/steps.ts";
+
+/** A diagram with more steps no longer fits a screen together with its explanation. */
+export const MAX_STEPS = 12;
+
+/**
+ * Merges the steps of the same message or operation, and keeps as many as fit. Earlier steps take precedence.
+ */
+export function selectSteps<S extends Step>(steps: readonly S[], limit: number = MAX_STEPS): readonly S[] {
+  const byIdentity = new Map<string, S>();
+  for (const step of steps) {
+    const identity = identify(step);
+    const earlier = byIdentity.get(identity) ?? step;
+    // Keep every field of the earlier step. A later step can only add missing fields, such as `isWrong`.
+    byIdentity.set(identity, { ...step, ...earlier });
+  }
+  return [...byIdentity.values()].slice(0, limit);
+}
+
+function identify(step: Step): string {
+  if (step.message !== undefined) return `message ${step.message}`;
+  // Include the node, because one nemesis operation may affect several nodes.
+  if (step.operation !== undefined) return `operation ${step.operation} ${step.node}`;
+  return JSON.stringify(step.phrase);
+}
+
+export function sortSteps<S extends StepFields>(run: Run, steps: readonly S[]): readonly S[] {
+  return steps.toSorted((a, b) => compareMoments(run, a, b));
+}
+
+/** The fields that determine when a step happened. */
+export type Moment = Pick<Step, "at" | "message" | "operation" | "position">;
+
+/** Compares by time. Without latency many steps share a time, so the order of the trace breaks ties. */
+export function compareMoments(run: Run, a: Moment, b: Moment): number {
+  return a.at - b.at || findPosition(run, a) - findPosition(run, b);
+}
+
+/** Returns the step's trace position. A step without a trace event sorts last among simultaneous steps. */
+function findPosition(run: Run, { message, operation, position }: Moment): number {
+  if (position !== undefined) return position;
+  const sent = message === undefined ? undefined : run.messages.get(message);
+  if (sent !== undefined) return Journal.of(run).sendPosition(sent);
+  const event = operation === undefined ? undefined : run.operationEvents.get(operation);
+  if (event?.op.process !== "nemesis") return Number.MAX_VALUE;
+  return run.events.indexOf(event, Journal.of(run).positionAt(event.at));
+}
+
+/** The ids of the phrases that wrap a step's phrase and add a clause. */
+type ClauseId = { [Id in PhraseId]: Params[Id] extends { step: NestedPhrase } ? Id : never }[PhraseId];
+
+export function addClause<S extends Step, Id extends ClauseId>(
+  step: S,
+  id: Id,
+  params: Omit<Params[Id], "step">,
+): S {
+  return { ...step, phrase: { id, params: { step: step.phrase, ...params } } };
+}
+
+/** Says what became of each message, unless it simply arrived. The steps must be sorted. */
+export function annotateArrivals<S extends Step>(run: Run, steps: readonly S[]): readonly S[] {
+  return steps
+    .map((step, index) => annotateAge(run, step) ?? annotateLateArrival(step, steps.slice(index + 1)))
+    .map((step) => annotateOutcome(run, step));
+}
+
+export function findStepMessage(run: Run, { message }: Pick<Step, "message">): SendEvent | undefined {
+  return message === undefined ? undefined : run.messages.get(message);
+}
+
+export function listStepMessages(run: Run, steps: readonly StepFields[]): readonly SendEvent[] {
+  return steps.flatMap((step) => findStepMessage(run, step) ?? []);
+}
+
+function annotateOutcome<S extends Step>(run: Run, drawn: S): S {
+  const message = findStepMessage(run, drawn);
+  if (message === undefined || drawn.role !== "told") return drawn;
+  const msgId = bodyField(message, "msg_id");
+  // Show the `msg_id`, which may be the only difference between an ignored request and an answered one.
+  const areSomeIgnored = (findMixedRow(run, message)?.ignored ?? 0) > 0;
+  const step =
+    areSomeIgnored && typeof msgId === "number" ? addClause(drawn, "step-with-msg-id", { msgId }) : drawn;
+  const outcome = classifyOutcome(run, message);
+  // The cause already says that this reply was stale.
+  if (outcome === "stale" && drawn.isGuilty) return step;
+  return outcome === undefined ? step : addClause(step, "step-with-outcome", { to: message.dest, outcome });
+}
+
+/**
+ * Classifies a notable outcome: unread, stale, refused or ignored. Returns undefined for an ordinary
+ * delivery.
+ */
+export function classifyOutcome(run: Run, message: SendEvent): StepOutcome | undefined {
+  if (isUnread(run, message)) return "unread";
+  const call = findServiceCall(run, message);
+  return call?.reply === message && isStaleRead(call) ? "stale" : findOddOutcome(run, message);
+}
+
+/**
+ * If the network duplicated or delayed the step's message, adds a clause that says so and gives the message's
+ * age on arrival. Otherwise returns undefined.
+ */
+function annotateAge<S extends Step>(run: Run, step: S): S | undefined {
+  const message = findStepMessage(run, step);
+  const disturbance = message && findDisturbance(run, message);
+  if (message === undefined || disturbance === undefined) return undefined;
+  const { kind, receivedAt: at } = disturbance;
+  if (at === null || step.arrives === undefined) return undefined;
+  const late = { at, age: at - message.at };
+  return kind === "repeated"
+    ? addClause(step, "step-delivered-twice", { ...late, firstAt: step.arrives })
+    : addClause(step, "step-held-back", late);
+}
+
+/**
+ * Adds a note if a message arrives late: after the receiver's next action, or after a later message. Steps
+ * are sorted by send time, so readers would otherwise assume that it arrived before the next step.
+ */
+function annotateLateArrival<S extends Step>(step: S, later: readonly Step[]): S {
+  const { to, arrives } = step;
+  if (to === undefined || arrives === undefined) return step;
+  // Skip request steps: they name the node, but it is the client that acts.
+  const doesReceiverActFirst = later.some(
+    (next) => next.node === to && next.role !== "request" && next.at < arrives,
+  );
+  if (doesReceiverActFirst) return addClause(step, "step-arriving-at", { at: arrives });
+  const isOvertaken = later.some(
+    (next) => next.to === to && next.arrives !== undefined && next.arrives < arrives,
+  );
+  return isOvertaken ? addClause(step, "step-overtaken", {}) : step;
+}

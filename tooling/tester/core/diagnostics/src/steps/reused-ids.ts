@@ -1,0 +1,62 @@
+/**
+ * Reports a `msg_id` that a node reused for different requests. The node may then match a reply to the wrong
+ * request. The report's steps omit `msg_id`, so the user needs this note.
+ */
+import {
+  bodyField,
+  isClient,
+  Journal,
+  listCrashes,
+  type Run,
+  type SendEvent,
+  senderOf,
+  typeOf,
+} from "@gossip-glomers/trace";
+import { fingerprintFields } from "../evidence/message-body.ts";
+import type { StepFields } from "../finding/story.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { listStepMessages } from "./arrange.ts";
+
+/** Returns a note about the first request that may have been matched with another request's reply. */
+export function describeReusedId(run: Run, steps: readonly StepFields[]): readonly Phrase[] {
+  const messages = listStepMessages(run, steps);
+  const request = messages.find((message) => findMistakableReply(run, message) !== undefined);
+  if (request === undefined) return [];
+  const msgId = Number(bodyField(request, "msg_id"));
+  const count = new Set(listRequestsWithSameId(run, request).map(identify)).size;
+  return [phrase("detail-msg-id-reused", { node: senderOf(request), msgId, count, messageId: request.id })];
+}
+
+/**
+ * Finds a reply that the sender could mistake for the reply to `request`. Such a reply answers a concurrent
+ * request with the same `msg_id`, and differs from the real reply.
+ */
+export function findMistakableReply(run: Run, request: SendEvent): SendEvent | undefined {
+  const journal = Journal.of(run);
+  if (!journal.isRequest(request) || isClient(request.src)) return undefined;
+  const own = journal.replyTo(request);
+  // Ignore identical requests, because a retry may keep its id.
+  return listRequestsWithSameId(run, request)
+    .filter((other) => identify(other) !== identify(request) && (own === undefined || other.id < own.id))
+    .flatMap((other) => journal.replyTo(other) ?? [])
+    .find((reply) => reply.id > request.id && (own === undefined || identify(reply) !== identify(own)));
+}
+
+function listRequestsWithSameId(run: Run, request: SendEvent): readonly SendEvent[] {
+  const journal = Journal.of(run);
+  return journal
+    .sentBy(senderOf(request))
+    .filter((other) => bodyField(other, "msg_id") === bodyField(request, "msg_id"))
+    .filter((other) => journal.isRequest(other) && !hasRestartedBetween(run, request, other));
+}
+
+function identify(message: SendEvent): string {
+  return `${message.dest} ${typeOf(message)} ${fingerprintFields(message)}`;
+}
+
+/** Whether the sender restarted between two messages, which resets its `msg_id` counter. */
+function hasRestartedBetween(run: Run, a: SendEvent, b: SendEvent): boolean {
+  return listCrashes(run, senderOf(a)).some(
+    ({ from }) => Math.min(a.at, b.at) <= from && from < Math.max(a.at, b.at),
+  );
+}

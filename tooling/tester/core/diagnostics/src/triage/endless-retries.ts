@@ -1,0 +1,124 @@
+/**
+ * Detects requests that are retried forever because no node ever replies to their type. A retry loop sends
+ * only one message per timeout, so the traffic limits in storm.ts miss it.
+ *
+ *     0.0 s   n0 → n1   gossip   message 5
+ *     0.3 s   n0 → n1   gossip   message 6
+ *     1.0 s   n0 → n1   gossip   message 5
+ *     1.3 s   n0 → n1   gossip   message 6
+ *
+ * Heartbeats and periodic gossip also repeat, and may have a `msg_id` although they expect no reply. Retries
+ * differ in two ways. Each retried request has a separate timer, while periodic messages share one. And
+ * retries accumulate, while newer gossip replaces older gossip.
+ */
+
+import {
+  groupBy,
+  isBetweenNodes,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/trace";
+import { fingerprintMessage } from "../evidence/message-body.ts";
+import { maxBy } from "../performance/max-by.ts";
+
+/**
+ * We report a link only if it carried at least this many distinct requests, and the oldest was sent at least
+ * this many times. Fewer messages could look like retries by chance.
+ */
+const MIN_PILE_SIZE = 5;
+
+/**
+ * Each request waits before its first retry. To allow for jitter, these waits may differ by up to this
+ * factor.
+ */
+const MAX_JITTER_FACTOR = 2;
+
+/**
+ * If a link is silent for this fraction of the retry interval, we assume that a single timer sends all its
+ * messages in bursts.
+ */
+const MIN_SILENT_SHARE = 3 / 4;
+
+/** The copies of one request, oldest first. */
+type Copies = readonly SendEvent[];
+
+/** Requests that were still being resent when the run ended. They all have the same type and link. */
+export interface EndlessRetries {
+  readonly requestCount: number;
+  /** The first two delivered copies of the oldest request. */
+  readonly first: SendEvent;
+  readonly second: SendEvent;
+}
+
+/** @param sample - the last messages between nodes */
+export function findEndlessRetries(run: Run, sample: readonly SendEvent[]): EndlessRetries | null {
+  // Most runs end without traffic. Skip the journal for those, because it is costly to build.
+  if (sample.length === 0) return null;
+  const journal = Journal.of(run);
+  const finalRequests = sample.filter((message) => journal.isRequest(message));
+  for (const [type, requests] of groupBy(finalRequests, typeOf)) {
+    const requestsByLink = groupBy(requests, ({ src, dest }) => `${src} ${dest}`);
+    const onBusiestLink = maxBy([...requestsByLink.values()], ({ length }) => length)?.[0];
+    if (onBusiestLink === undefined || isEverAnswered(run, type)) continue;
+    const { src, dest } = onBusiestLink;
+    const sent = journal.sentOnLink(src, dest).filter((message) => typeOf(message) === type);
+    const retries = examineLink(run, sent);
+    if (retries !== null) return retries;
+  }
+  return null;
+}
+
+function isEverAnswered(run: Run, type: string): boolean {
+  for (const message of run.messages.values()) {
+    if (typeOf(message) !== type || !isBetweenNodes(message)) continue;
+    if (Journal.of(run).replyTo(message) !== undefined) return true;
+  }
+  return false;
+}
+
+/** @param sent - all messages of one type on the link */
+function examineLink(run: Run, sent: readonly SendEvent[]): EndlessRetries | null {
+  const pile = [...groupBy(sent, fingerprintMessage).values()];
+  const [oldest = []] = pile;
+  if (pile.length < MIN_PILE_SIZE || oldest.length < MIN_PILE_SIZE) return null;
+  // Use only delivered copies, since the receiver could not have answered lost ones.
+  const [first, second] = oldest.filter(({ id }) => run.deliveries.has(id));
+  if (first === undefined || second === undefined) return null;
+
+  const end = run.events.at(-1)?.at ?? 0;
+  const recentPeriodsNs = getTime(oldest, -1) - getTime(oldest, -3);
+  const isStillResent = (copies: Copies) => end - getTime(copies, -1) <= recentPeriodsNs;
+  const hasGrown = pile.some((copies) => getTime(copies, 0) > getTime(oldest, 1));
+  if (!pile.every(isStillResent) || !hasGrown) return null;
+  if (!shareTimeout(pile) || comeInBursts(sent, oldest)) return null;
+  return { requestCount: pile.length, first, second };
+}
+
+/** Whether all requests had about the same delay before their first retry. */
+function shareTimeout(pile: readonly Copies[]): boolean {
+  const repeated = pile.filter(({ length }) => length > 1);
+  const delays = repeated.map((copies) => getTime(copies, 1) - getTime(copies, 0)).sort((a, b) => a - b);
+  return (delays.at(-1) ?? 0) <= (delays[0] ?? 0) * MAX_JITTER_FACTOR;
+}
+
+/**
+ * Whether messages come in bursts. Looks for a long silence during the oldest request's last retry interval.
+ */
+function comeInBursts(sent: readonly SendEvent[], oldest: Copies): boolean {
+  const from = getTime(oldest, -2);
+  const until = getTime(oldest, -1);
+  let previous = from;
+  for (const { at } of sent.filter((message) => from <= message.at && message.at <= until)) {
+    if (at - previous >= (until - from) * MIN_SILENT_SHARE) return true;
+    previous = at;
+  }
+  return false;
+}
+
+/** @param position - negative to count from the last copy */
+function getTime(copies: Copies, position: number): Nanoseconds {
+  return copies.at(position)?.at ?? 0;
+}

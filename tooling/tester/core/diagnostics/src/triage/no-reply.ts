@@ -1,0 +1,184 @@
+/**
+ * Explains why a running node failed to reply. In Maelstrom's results, that looks the same as slowness.
+ *
+ * unanswered-requests.ts finds the missing replies that must be the receiving node's fault. There are two
+ * patterns:
+ *
+ *     a silence (`unresponsive`)      the node replies to nothing from some point on
+ *     a skip (`unanswered`)           it leaves out a request, and replies to later ones
+ *
+ * The headline names the pattern. If one request type is never answered, the headline names that type instead
+ * (unanswered-types.ts). The story shows any logged error (no-reply-evidence.ts), and then marks the last
+ * related message that the node handled (replies/silence.ts). If the node keeps logging the same error from
+ * then on, that error becomes the headline (repeated-error.ts).
+ */
+
+import {
+  type ClientRequest,
+  clientRequests,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  typeOf,
+} from "@gossip-glomers/trace";
+import { buildCase, type CaseDraft } from "../cases/build-case.ts";
+import { buildFindings, buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
+import type { Finding } from "../finding/finding.ts";
+import type { Step } from "../finding/story.ts";
+import { NODE_MISTAKE } from "../finding/traits.ts";
+import { wasQuietWhileOpen } from "../logs/entries.ts";
+import { quoteLastStderrLines, readStderr } from "../logs/stderr.ts";
+import { explainStop, explainUnanswered } from "../replies/silence.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { phrase } from "../wording/phrase.ts";
+import { mayBeDueToStall } from "./busy-machine.ts";
+import { type Evidence, findError, findWorkUntilEnd } from "./no-reply-evidence.ts";
+import { findErrorRepeatedSince } from "./repeated-error.ts";
+import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
+import { findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
+
+/** If the machine stalled for at least this long, we do not blame the node for a single missing reply. */
+const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
+
+/** A silent node may leave thousands of requests unanswered. The finding links to the first few. */
+const MAX_LISTED_REQUESTS = 5;
+
+/**
+ * We link an error to a skipped request only if the error first appears within this time. A later error may
+ * be unrelated.
+ */
+const MAX_ERROR_DELAY_NS: Nanoseconds = 1e9;
+
+/**
+ * @param lateness the longest delay of the workbench's own timers
+ * @param waiting the ids of the requests that the workload's model allows to block
+ */
+export function explainMissingReplies(
+  run: Run,
+  lateness: Nanoseconds = 0,
+  waiting: ReadonlySet<number> = new Set(),
+): readonly Finding[] {
+  const end = run.events.at(-1)?.at ?? 0;
+  const isDue = ({ request }: ClientRequest) => !waiting.has(request.id);
+  const silences = findSilences(run)
+    .filter(({ requests }) => requests.some(isDue))
+    .filter(
+      ({ first }) => isTypeNeverAnswered(run, first.request) || !mayBeDueToStall(end - first.at, lateness),
+    );
+  const skipped = findSkippedRequests(run)
+    .filter(isDue)
+    .filter(({ request, at, until }) => {
+      const mayHaveStalled = lateness >= MAX_HARMLESS_STALL_NS || mayBeDueToStall(until - at, lateness);
+      return !mayHaveStalled || isTypeNeverAnswered(run, request);
+    });
+  const nodeOf = ({ node }: ClientRequest) => node;
+  // Do not conclude that a node has stopped if it was already skipping many requests.
+  const hasStopped = ({ node, requests }: Silence) =>
+    skipped.filter((request) => request.node === node).length <= requests.length;
+  return [
+    ...silences
+      .filter(hasStopped)
+      .flatMap((silence) =>
+        buildFindings(run, "unresponsive", "warning", [explainSilence(run, silence, end)]),
+      ),
+    ...buildFindingsByNode(run, "unanswered", "warning", skipped, nodeOf, (request) =>
+      explainSkip(run, request),
+    ),
+  ];
+}
+
+function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
+  const { node, lastReply, first, requests } = silence;
+  const lastReplyAt = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
+  const { request } = first;
+  const pattern = findTypePattern(run, first);
+  const evidence =
+    findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
+    findError(run, first, lastReplyAt) ??
+    (pattern === null ? findWorkUntilEnd(run, first) : null);
+  let cause = explainUnanswered(run, request);
+  const journal = Journal.of(run);
+  const count = journal.sentBetween(node, journal.arrivalPosition(request), run.events.length).length;
+  if (evidence?.fatalMessage) cause = { ...cause, cited: [evidence.fatalMessage], endsInSilence: true };
+  if (evidence === null && cause.cited === undefined) {
+    const stop = pattern === null ? explainStop(run, request) : undefined;
+    const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
+    cause = stop ?? { facts: [activity] };
+  }
+  // Rule out slowness if the node sends nothing but still logs after the client's timeout.
+  const onlyLogs =
+    evidence === null && count === 0 && readStderr(run, node).some((log) => log.at > first.until);
+  const symptom = { phrase: phrase("step-still-silent", { node }), at: end };
+  return buildCase({
+    ...draftCase(run, first, pattern ?? describeSilence(silence), evidence, cause, symptom),
+    traits: pattern !== null || onlyLogs ? NODE_MISTAKE : evidence?.traits,
+    details: evidence?.quotes ?? quoteLastStderrLines(run, node, end),
+    messages: requests.slice(0, MAX_LISTED_REQUESTS).map(({ request: { id } }) => id),
+  });
+}
+
+function describeSilence({ node, lastReply, first, requests }: Silence): HeadlinePhrase {
+  // One unanswered request does not show that the node stopped replying altogether.
+  if (requests.length === 1) {
+    const { src: client } = first.request;
+    return phrase("request-unanswered", { node, type: typeOf(first.request), client });
+  }
+  if (lastReply === null) return phrase("never-replied", { node });
+  return phrase("stopped-replying", { node, count: requests.length });
+}
+
+/** Explains a request that timed out. Also works if the receiving node is not solely to blame. */
+export function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
+  const { node, request, at, until } = skipped;
+  const client = request.src;
+  const pattern = findTypePattern(run, skipped);
+  const cause = explainUnanswered(run, request);
+  const isQuiet = cause.cited === undefined && wasQuietWhileOpen(run, skipped);
+  const evidence: Evidence | null =
+    findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
+    findError(run, skipped) ??
+    (pattern === null ? findWorkUntilEnd(run, skipped) : null) ??
+    (isQuiet ? { facts: [phrase("logged-nothing-then", { node })] } : null);
+  const symptom = { phrase: phrase("step-gives-up", { client }), at: until };
+  return buildCase({
+    ...draftCase(run, skipped, pattern ?? describeSkip(run, skipped), evidence, cause, symptom),
+    traits: pattern === null ? evidence?.traits : NODE_MISTAKE,
+    details: evidence?.quotes ?? [],
+    label: phrase("label-request", { client, at: request.at }),
+    messages: [request.id],
+  });
+}
+
+function describeSkip(run: Run, { node, request, at }: ClientRequest): HeadlinePhrase {
+  const type = typeOf(request);
+  const isTypeServedLater = clientRequests(run).some(
+    (other) =>
+      other.node === node && other.at > at && other.reply !== undefined && typeOf(other.request) === type,
+  );
+  return phrase("request-skipped", { node, type, client: request.src, isTypeServedLater });
+}
+
+/** Prefers a headline from `evidence`, and falls back to `missingReply`. */
+function draftCase(
+  run: Run,
+  { node, request, at }: ClientRequest,
+  missingReply: HeadlinePhrase,
+  evidence: Evidence | null,
+  cause: Cause,
+  end: Pick<Step, "phrase" | "at">,
+): CaseDraft {
+  const { headline, facts = [], replacesPattern, signature, lines } = evidence ?? {};
+  const symptom: Step = { role: "silence", ...end, node };
+  return {
+    headline: headline ?? replacesPattern ?? missingReply,
+    facts: [...facts, ...(headline === undefined ? [] : [missingReply]), ...cause.facts],
+    steps: listWitnessSteps(run, { messages: [request], cause, symptom }),
+    signature,
+    lines,
+    at,
+    node,
+    operations: [],
+  };
+}

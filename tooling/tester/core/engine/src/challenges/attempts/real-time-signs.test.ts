@@ -1,0 +1,84 @@
+import type { FindingKind } from "@gossip-glomers/diagnostics";
+import type { TraceEvent } from "@gossip-glomers/trace";
+import { describe, expect, it } from "vitest";
+import { createFailure, type Failure } from "./examined-attempt.fixture.ts";
+import { type Overlap, type RealTimeFacts, readRealTimeSigns } from "./real-time-signs.ts";
+
+async function read(failure: Failure, facts: RealTimeFacts) {
+  return readRealTimeSigns(...(await createFailure(failure)), facts);
+}
+
+function sendTo(dest: string): TraceEvent[] {
+  return [{ kind: "send", at: 0, id: 0, src: "n0", dest, body: { type: "ping" } }];
+}
+
+it.each<[string, boolean, RealTimeFacts, boolean]>([
+  ["a run that was alone has no such excuse", false, { overlap: "none" }, false],
+  ["it may explain a failure", false, { overlap: "own runs" }, true],
+  ["it cannot silence a node", true, { overlap: "other parts" }, false],
+  ["unless through a file in the program's folder", true, { overlap: "own runs", writtenFile: "log" }, true],
+  ["or through one elsewhere", true, { overlap: "own runs", hasUsedFile: true }, true],
+])("a neighbouring cluster: %s", async (_, hasFallenSilent, facts, hasOverlapped) => {
+  expect(await read({ evidence: { hasFallenSilent } }, facts)).toMatchObject({ hasOverlapped });
+});
+
+it("a written file is suspected only once no other part writes files", async () => {
+  expect(await read({}, { overlap: "other parts", writtenFile: "log" })).toMatchObject({
+    writtenFile: undefined,
+  });
+  expect(await read({}, { overlap: "own runs", writtenFile: "log" })).toMatchObject({ writtenFile: "log" });
+});
+
+describe("a crash in the process run", () => {
+  const crash = { run: "process", evidence: { isProven: true } } as const;
+
+  it.each<[string, string, FindingKind, number, boolean]>([
+    ["may be due to a short wait, after a call", "n1", "exited", 60, false],
+    ["is not due to the waits of an idle machine", "n1", "exited", 20, true],
+    ["is due to no wait if the node calls nobody", "c1", "exited", 900, true],
+    ["is due to no wait if a line is malformed", "n1", "not-json", 900, true],
+  ])("%s", async (_, dest, finding, stallMs, isProven) => {
+    const signs = await read({ ...crash, events: sendTo(dest), finding, stallMs }, { overlap: "none" });
+    expect([signs.isProven, signs.wait === undefined]).toEqual([isProven, isProven]);
+  });
+
+  it.each([
+    ["is due to no wait for a peer under a partition", "n1", true],
+    ["may still be due to a wait for a service there", "seq-kv", false],
+  ])("%s", async (_, dest, isProven) => {
+    const op = {
+      type: "info",
+      process: "nemesis",
+      f: "start-partition",
+      value: null,
+      index: 0,
+      time: 0,
+    } as const;
+    const events: TraceEvent[] = [{ kind: "op", at: 0, op }, ...sendTo(dest)];
+    expect(await read({ ...crash, events, stallMs: 60 }, { overlap: "none" })).toMatchObject({ isProven });
+  });
+
+  it.each<[string, string, Overlap, boolean]>([
+    ["must recur alone if virtual time can have delayed a call", "n1", "own runs", true],
+    ["need not if the node calls nobody", "c1", "own runs", false],
+    ["must recur alone if another part can have held a port", "c1", "other parts", true],
+  ])("%s", async (_, dest, overlap, hasOverlapped) => {
+    expect(await read({ ...crash, events: sendTo(dest) }, { overlap })).toMatchObject({ hasOverlapped });
+  });
+});
+
+it("a suspended run is repeated even if it seems to pass, and is blamed on nothing else", async () => {
+  for (const problem of [null, "validity unknown"]) {
+    const signs = await read(
+      { evidence: { problem }, stallMs: 40_000 },
+      { overlap: "none", writtenFile: "log" },
+    );
+    expect(signs).toMatchObject({ hasFailed: true, wait: "the run was suspended for 40 s" });
+    expect(signs.writtenFile).toBeUndefined();
+  }
+});
+
+it("a wait does not excuse a crash in any other run", async () => {
+  const crash = { evidence: { isProven: true }, events: sendTo("n1"), stallMs: 900 };
+  expect(await read(crash, { overlap: "none" })).toMatchObject({ isProven: true, wait: undefined });
+});

@@ -1,0 +1,207 @@
+/** Explains why a test could not be run to its end. */
+import { checkNodeFaults } from "@gossip-glomers/checkers";
+import {
+  describeLoggedErrors,
+  describeOptionWarnings,
+  describeRestart,
+  describeSetupException,
+  explainDuplicateReplies,
+  explainInvalidSetupReply,
+  explainServiceRequests,
+  explainSetupFailure,
+  explainUnmatchedReplies,
+  explainVerdict,
+  type Finding,
+  findCallBlockingInit,
+  findLoggedError,
+  omitBacktraces,
+  phrase,
+  removeColours,
+  render,
+  rewordViolation,
+} from "@gossip-glomers/diagnostics";
+import { SetupError } from "@gossip-glomers/simulator";
+import type { Run } from "@gossip-glomers/trace";
+import { adviseOnImport } from "./import-advice.ts";
+
+/** Matches the number of stderr lines that Maelstrom shows for a crashed node. */
+const STDERR_TAIL_LINES = 32;
+
+/**
+ * How many stderr lines a brief report quotes. It quotes more when the cause is unknown, because stderr is
+ * then the only evidence.
+ */
+const BRIEF_STDERR_LINES = { besideCause: 4, alone: 18 };
+
+interface CrashWording {
+  readonly isBrief?: boolean;
+  /** Whether the run ignored a node after its first fault, as Maelstrom does. */
+  readonly mutesNodes?: boolean;
+}
+
+/**
+ * Returns the error's message, with evidence from the run inserted after its first line.
+ *
+ * The message alone can mislead: "n0 did not reply to init within 10 s" is also true if n0 replied
+ * immediately with `"in_reply_to": "1"`, or if its reply is still in a buffer. So if the reply was invalid,
+ * or the client dropped it, we report that instead of the timeout. A deadlock is reported before the timeout.
+ */
+export function explainCrash(
+  thrown: unknown,
+  run: Run,
+  { isBrief = false, mutesNodes = false }: CrashWording = {},
+): string {
+  const message = thrown instanceof Error ? thrown.message : String(thrown);
+  const [firstLine = "", ...hints] = message.split("\n");
+  const importAdvice = adviseOnImport(firstLine);
+  if (importAdvice !== null) hints.push(importAdvice);
+  const exception = describeSetupException(run).map((sentence) => render(sentence));
+  if (exception.length > 0)
+    return [...exception, ...(importAdvice === null ? [] : [importAdvice])].join("\n");
+  const unmatchedReplies = explainUnmatchedReplies(run).map(({ summary }) => summary);
+  if (!(thrown instanceof SetupError)) {
+    return [firstLine, ...locateThrownError(run, firstLine), ...unmatchedReplies, ...hints].join("\n");
+  }
+
+  const { node, problem } = thrown.failure;
+  const isTimeout = problem === "timeout";
+  const mutingReply = mutesNodes && isTimeout ? findMutingReply(run, node) : undefined;
+  if (mutingReply !== undefined) return [...formatWithQuotes(mutingReply), firstLine].join("\n");
+  const invalidReply = explainInvalidSetupReply(run, thrown.failure);
+  if (invalidReply !== undefined) {
+    const restart = describeRestart(run, node).map((line) => render(line));
+    return [
+      invalidReply.story.headline,
+      invalidReply.story.because,
+      ...indentQuotes(invalidReply),
+      ...restart,
+    ].join("\n");
+  }
+
+  const ownUnmatched = explainUnmatchedReplies(run).find((finding) => finding.node === node);
+  const lines =
+    isTimeout && ownUnmatched !== undefined
+      ? [ownUnmatched.summary]
+      : [rewordViolation(firstLine), ...unmatchedReplies];
+  const restart = describeRestart(run, node);
+  lines.push(...restart.map((line) => render(line)));
+  const serviceRequests = explainServiceRequests(run);
+  lines.unshift(...serviceRequests.flatMap(formatWithQuotes));
+  const blockingCall = isInitTimeout(thrown) ? findCallBlockingInit(run, node) : null;
+  const findings = listFaults(run, node, blockingCall?.params.callee);
+  const deadlock = findings.find(({ kind }) => kind === "deadlock");
+  if (deadlock !== undefined) lines.unshift(deadlock.story.headline, deadlock.story.because);
+  const { facts, advice } = explainSetupFailure(run, thrown.failure);
+  if (facts.length > 0) lines.push(render(facts));
+  lines.push(...findings.filter((finding) => finding !== deadlock).map(({ summary }) => summary));
+
+  const stderr = readStderrTail(run, node);
+  lines.push(stderr.length === 0 ? "It wrote nothing to stderr." : "Its last output on stderr:");
+  const isExitExplained = facts.some(({ id }) => id === "crashed" || id === "exited-without-handler");
+  const isCauseKnown = findings.length > 0 || isExitExplained || serviceRequests.length > 0;
+  const briefLines = isCauseKnown ? BRIEF_STDERR_LINES.besideCause : BRIEF_STDERR_LINES.alone;
+  lines.push(...(isBrief ? stderr.slice(-briefLines) : stderr).map((line) => `  ${line}`));
+  // Omit the hints if the cause is known, because they only guess why a node is silent.
+  if (hasDeadlock(run) || serviceRequests.length > 0 || restart.length > 0) return lines.join("\n");
+  return [...lines, ...hints, ...advice.map((sentence) => render(sentence))].join("\n");
+}
+
+function isInitTimeout({ failure }: SetupError): boolean {
+  return failure.problem === "timeout" && failure.type === "init";
+}
+
+/**
+ * Inserts the nodes' logged errors after the first line of a crash reason, unless that line already reports a
+ * logged error.
+ */
+export function addLoggedErrors(reason: string, run: Run): string {
+  const [firstLine = "", ...otherLines] = reason.split("\n");
+  if (describeSetupException(run).length > 0 || locateThrownError(run, firstLine).length > 0) return reason;
+  return [
+    firstLine,
+    ...describeLoggedErrors(run).map(({ sentence }) => render(sentence)),
+    ...describeOptionWarnings(run).map((warning) => render(warning)),
+    ...otherLines,
+  ].join("\n");
+}
+
+/**
+ * Returns a signature for the crash. Crashes with the same cause get the same signature, even on different
+ * nodes.
+ */
+export function identifyCrash(thrown: unknown, run: Run): string {
+  if (!(thrown instanceof SetupError)) return thrown instanceof Error ? thrown.name : "error";
+  const findings = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
+  const finding = findings.find(({ node, severity }) => node === thrown.failure.node && severity === "error");
+  if (finding !== undefined) return finding.signature ?? finding.kind;
+  if (isInitTimeout(thrown)) return "no reply to init";
+  return thrown.failure.problem === "timeout" ? "no reply in the setup" : "wrong reply in the setup";
+}
+
+/** Whether a slow machine can explain the error. Slowness never explains a node's exit or invalid output. */
+export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
+  if (!(thrown instanceof SetupError)) return true;
+  if (explainServiceRequests(run).length > 0) return false;
+  const hasFault = run.nodeFaults.some(
+    ({ node, fault }) => node === thrown.failure.node && fault.fault !== "late-reply",
+  );
+  const hasUnfinishedLine = thrown.failure.problem !== "exit" && thrown.failure.hasUnfinishedLine === true;
+  return !hasFault && !hasDeadlock(run) && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0;
+}
+
+/**
+ * Finds the duplicate reply that got a node muted. The run ignores a muted node's output, so the node only
+ * appears to be silent.
+ */
+function findMutingReply(run: Run, node: string): Finding | undefined {
+  const hasLateReply = run.nodeFaults.some(
+    (event) => event.node === node && event.fault.fault === "late-reply",
+  );
+  return hasLateReply
+    ? explainDuplicateReplies(run, true).find((finding) => finding.node === node)
+    : undefined;
+}
+
+function formatWithQuotes(finding: Finding): readonly string[] {
+  return [`${finding.story.headline} ${finding.story.because}`, ...indentQuotes(finding)];
+}
+
+function indentQuotes({ story }: Finding): readonly string[] {
+  return (story.quotes ?? []).map((line) => `  ${line}`);
+}
+
+/**
+ * Finds the error's source location in the logs. A module that throws during setup records no exit, but its
+ * host logs the stack trace.
+ */
+function locateThrownError(run: Run, message: string): readonly string[] {
+  for (const [node, logs] of run.logs) {
+    const error = findLoggedError(logs.map(({ line }) => line));
+    if (error?.frame && error.message.includes(message))
+      return [render(phrase("raised-at", { node, ...error.frame }))];
+  }
+  return [];
+}
+
+/**
+ * Lists the faults of `node` and `awaitedPeer`. Also includes every other node's deadlocks, because they may
+ * block `node` indirectly. Omits the exit of `node`, because the error already reports it.
+ */
+function listFaults(run: Run, node: string, awaitedPeer: string | undefined): readonly Finding[] {
+  const isRelevant = (finding: Finding) => {
+    if (finding.node === node) return finding.kind !== "exited";
+    return finding.kind === "deadlock" || (awaitedPeer !== undefined && finding.node === awaitedPeer);
+  };
+  return explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false })).filter(isRelevant);
+}
+
+function hasDeadlock(run: Run): boolean {
+  return run.nodeFaults.some(({ fault }) => fault.fault === "deadlock");
+}
+
+function readStderrTail(run: Run, node: string): readonly string[] {
+  const lines = run.events.flatMap((event) =>
+    event.kind === "log" && event.node === node ? [event.line] : [],
+  );
+  return omitBacktraces(lines.map(removeColours)).slice(-STDERR_TAIL_LINES);
+}

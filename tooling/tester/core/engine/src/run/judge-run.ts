@@ -1,0 +1,147 @@
+/**
+ * Judges a run, live or stored: checkers give the verdict, and diagnostics explain it. The verdict depends
+ * only on the run's events, the workload and the `Checks` options.
+ */
+import { judge, type RunVerdict, type SearchMonitor, type Validity } from "@gossip-glomers/checkers";
+import { diagnose, type Finding, phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import { milliseconds } from "@gossip-glomers/simulator/vocabulary";
+import {
+  type DatumRecord,
+  hasFaults,
+  hasUnsimulatedPowerLoss,
+  keyword,
+  type Operation,
+  type Run,
+  type TraceHeader,
+} from "@gossip-glomers/trace";
+import { matchParts } from "../challenges/match-challenges.ts";
+import { isExcusedInScript } from "../script/excuses.ts";
+import { listUnfiredLines } from "../script/unfired-faults.ts";
+import { computePatience } from "../workloads/final-phase.ts";
+import { workloadNames } from "../workloads/names.ts";
+import type { Workload } from "../workloads/workload.ts";
+import { isWrongAnswer } from "./proof.ts";
+import { describeSuspension, hasNodeExited } from "./suspension.ts";
+import { listUnfiredKinds } from "./unfired-kinds.ts";
+
+/** The options of a test that its verdict depends on. */
+export interface Checks {
+  readonly consistencyModels: readonly string[];
+  readonly availability: number | "total" | null;
+  readonly maelstromCompat: boolean;
+  /** Whether the run had a final phase. */
+  readonly finalPhase?: boolean;
+  /** The final phase needs this and `nodeCount` to tell the clients apart. */
+  readonly concurrency?: number;
+  readonly nodeCount?: number;
+  /** The run's `--recovery`. */
+  readonly recoverySeconds?: number;
+  /** Whether the operations came from a script. */
+  readonly hasScriptedOperations?: boolean;
+}
+
+/** Where a run comes from, and how it has ended. The defaults describe a complete run of glomers. */
+interface Circumstances {
+  /** Whether the run came from a tool other than glomers. */
+  readonly isForeignRun?: boolean;
+  readonly isBareHistory?: boolean;
+  /** Whether the run was stopped before its end. */
+  readonly isCutShort?: boolean;
+  /** The header of the trace, to check that its faults fired. Omit it if the test crashed. */
+  readonly header?: TraceHeader | undefined;
+  /** See `TestOptions`. */
+  readonly hasDrawnFaults?: boolean;
+  readonly monitor?: SearchMonitor;
+  /** See `RunConfig`. */
+  readonly omitsCostlyWarnings?: boolean;
+}
+
+interface Judgement {
+  readonly valid: Validity;
+  /** The verdict of each checker. */
+  readonly verdict: RunVerdict;
+  /** The content of results.edn. */
+  readonly datum: DatumRecord;
+  /** Computed when they are first read, because explaining takes longer than judging. */
+  readonly findings: readonly Finding[];
+}
+
+/** @throws {WorkloadError} if the workload's own code is at fault */
+export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumstances): Judgement {
+  const options = { ...checks, lateness: milliseconds(run.machineLoad?.latestMs ?? 0) };
+  const { header, isCutShort } = checks;
+  // In a run that was cut short, a fault might have fired later.
+  const isComplete = header !== undefined && isCutShort !== true;
+  const unfiredFaults = isComplete ? listUnfiredLines(run, header, workload) : [];
+  const unfiredKinds = isComplete && checks.hasDrawnFaults !== true ? listUnfiredKinds(run, header) : [];
+  // A correct node may have nothing to send on a link, so a fault that met no message only gets a warning.
+  const unfiredLines = unfiredFaults.filter(({ wasLinkIdle }) => !wasLinkIdle).map(({ line }) => line);
+  const missesPowerLoss = header !== undefined && hasUnsimulatedPowerLoss(run);
+  const verdict = runCheckers(run, workload, {
+    ...options,
+    unfired: [...unfiredLines, ...unfiredKinds, ...(missesPowerLoss ? ["power-loss"] : [])],
+  });
+  const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
+  const explained = diagnose(withReplies(run, workload), verdict, {
+    ...options,
+    isUnknownToMaelstrom,
+    unfiredFaults,
+    unfiredKinds,
+    missesPowerLoss,
+  });
+  const suspension = describeSuspension(run.machineLoad);
+  if (suspension !== null && !hasNodeExited(run) && !explained.findings.some(isWrongAnswer)) {
+    const headline = phrase("run-interrupted", { text: suspension });
+    const { findings: _, ...parts } = explained.datum;
+    const datum = { ...parts, "valid?": keyword("unknown") };
+    return {
+      valid: "unknown",
+      verdict,
+      datum,
+      findings: [plainFinding("interrupted", "warning", { headline })],
+    };
+  }
+  return {
+    valid: verdict.valid,
+    verdict,
+    datum: explained.datum,
+    get findings() {
+      return explained.findings;
+    },
+  };
+}
+
+function runCheckers(
+  run: Run,
+  workload: Workload,
+  checks: Checks & Circumstances & { readonly unfired: readonly string[] },
+): RunVerdict {
+  const { isAnswer, isRefusal } = workload;
+  const isScripted = checks.hasScriptedOperations === true;
+  const hasScriptedFaults = isScripted && hasFaults(run);
+  const isExcused = (completion: Operation): boolean =>
+    isScripted && isExcusedInScript(completion, hasScriptedFaults);
+  const finalPhaseRules = {
+    ...workload.finalPhase,
+    patience: computePatience(checks.recoverySeconds ?? 0),
+    concurrency: Math.max(checks.concurrency ?? 1, checks.nodeCount ?? 1),
+  };
+  const verdict = judge(run, workload.createChecker(checks), {
+    ...checks,
+    // Only the checkers of sets and counters read this. The default model is for transactions.
+    forbidsStaleReads: checks.consistencyModels.includes("linearizable"),
+    isExcused,
+    isOfficialTest: checks.header !== undefined && matchParts(checks.header).length > 0,
+    ...(isAnswer && { isAnswer }),
+    ...(isRefusal && { isRefusal }),
+    ...(checks.finalPhase === true && { finalPhaseRules }),
+  });
+  const analysis = verdict.parts.get("workload")?.analysis;
+  if (analysis?.kind === "model-error") throw analysis.error.cause;
+  return verdict;
+}
+
+/** Tells diagnostics which replies the workload expects. */
+export function withReplies(run: Run, { replies }: Workload): Run {
+  return replies === undefined ? run : { ...run, replies };
+}

@@ -1,0 +1,103 @@
+/** The outcome of a run: a verdict, or a crash that left nothing to judge. */
+import type { Validity } from "@gossip-glomers/checkers";
+import type { Finding } from "@gossip-glomers/diagnostics";
+import type { FatalMistake } from "@gossip-glomers/simulator";
+import type {
+  DatumRecord,
+  MachineLoad,
+  Nanoseconds,
+  Run,
+  TraceEvent,
+  TraceHeader,
+} from "@gossip-glomers/trace";
+import type { RealTimeNeed } from "../options/parsers.ts";
+import type { Status } from "./status.ts";
+
+export type RunOutcome = JudgedOutcome | CrashedOutcome;
+
+interface RecordedRun {
+  readonly events: readonly TraceEvent[];
+  /** The content of results.edn, in Maelstrom's format. */
+  readonly results: DatumRecord;
+}
+
+interface JudgedOutcome extends RecordedRun {
+  readonly kind: "judged";
+  readonly judged: RunResult;
+  /** Whether we delayed messages to test for a storm, and found none. */
+  readonly hasDelayedMessages?: boolean;
+}
+
+interface CrashedOutcome extends RecordedRun {
+  readonly kind: "crashed";
+  readonly reason: string;
+  /** A shorter `reason` that fits on one screen. It quotes less of the node's stderr. */
+  readonly briefReason?: string;
+  /** Tells different crashes apart, like the signature of a finding. */
+  readonly signature?: string;
+  /** Whether a node provably caused the crash. This rules out a busy machine as the cause. */
+  readonly isNodesFault?: boolean;
+  /** Whether a node's setup failed. Such a run terminates on its own, so repeating it is safe. */
+  readonly hasSetupFailed?: boolean;
+  /** Set if the run hit a limitation of virtual time, which is not the nodes' fault. */
+  readonly realTimeNeed?: RealTimeNeed | undefined;
+  /** Whether the nodes were in a storm when the run ended. */
+  readonly isStorm?: boolean;
+  /** Whether a watchdog ended the run for exceeding its time or memory limit. */
+  readonly hasExceededLimit?: boolean;
+  /** See `RunResult.wallClockDay`. */
+  readonly wallClockDay?: string | undefined;
+}
+
+/** A judged run, with everything that reports and tests need. */
+export interface RunResult {
+  /** The workload, nodes, seed and options. */
+  readonly header: TraceHeader;
+  /** `crashed` if a node exited on its own. Even then, `valid` holds the history's verdict. */
+  readonly status: Status;
+  readonly valid: Validity;
+  /** The content of results.edn. */
+  readonly results: DatumRecord;
+  readonly findings: readonly Finding[];
+  readonly run: Run;
+  /**
+   * Returns the bytes sent between servers, or null if only a history is available. results.edn does not
+   * include this figure.
+   */
+  readonly countServerBytes: () => number | null;
+  /** Null in virtual time. */
+  readonly machineLoad: MachineLoad | null;
+  /**
+   * The start date of the virtual wall clock, as `YYYY-MM-DD`. Set only if a node read that clock. For a
+   * failed run, some message must also appear to contain a timestamp.
+   */
+  readonly wallClockDay?: string | undefined;
+  /** The time of the last event. */
+  readonly duration: Nanoseconds;
+  /** Set if the figures describe only the run up to this time, because the final phase follows. */
+  readonly figuresEnd?: Nanoseconds | undefined;
+  /** The reason for which the run was aborted, or null if it completed. */
+  readonly interrupted: string | null;
+  /** Set if a node's mistake has ended the run early. The verdict is about the run up to then. */
+  readonly fatalMistake?: FatalMistake | undefined;
+  /** The command line that repeats the run. */
+  readonly again: string;
+  /** The file that defines the workload, as the user typed it, if it is not built in. */
+  readonly workloadFile?: string | null;
+}
+
+/** The part of a result that live and stored runs have in common. */
+export interface JudgedRun
+  extends Pick<
+    RunResult,
+    "header" | "run" | "valid" | "results" | "findings" | "countServerBytes" | "workloadFile"
+  > {
+  /** The command line that repeats it, if it is known. */
+  readonly again: string | null;
+  /** The arguments of `maelstrom test`, if Maelstrom made the run and recorded them. */
+  readonly maelstromArguments?: readonly string[] | null;
+  /** The lines of each node's stderr, if the trace does not contain them. */
+  readonly nodeLogs?: ReadonlyMap<string, readonly string[]>;
+  /** The number of lines that each node wrote. `nodeLogs` keeps only the end of a very long log. */
+  readonly nodeLogLengths?: ReadonlyMap<string, number> | undefined;
+}

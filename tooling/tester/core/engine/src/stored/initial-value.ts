@@ -1,0 +1,135 @@
+/**
+ * Our checkers assume that registers start at nil, and a history file does not record the actual initial
+ * value. Many Jepsen tests start at 0, so we would reject their correct histories.
+ *
+ * An invalid history may contain an early read that returns a never-written value instead of nil. We then
+ * recheck the history with that initial value, and the report suggests a fix.
+ *
+ * The recheck casts doubt on the verdict only if the value is a common default (0 or "") and no read returns
+ * nil. Any other value remains an anomaly, as in Knossos and Elle.
+ */
+import { type Identity, identityOf, type Validity } from "@gossip-glomers/checkers";
+import { type Finding, historyValue, phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import { type Datum, isVector, itemsOf, type Operation, wireJson } from "@gossip-glomers/trace";
+import { hasKey } from "./validate-history.ts";
+
+const COMMON_INITIAL_VALUES: readonly Datum[] = [0, ""];
+
+/** An interpretation of a history in which the registers do not start at nil. */
+interface AlternativeStart {
+  readonly initialValue: Datum;
+  readonly isLikely: boolean;
+  /** An equivalent history whose registers start at nil, so that our checkers can judge it. */
+  readonly history: readonly Operation[];
+}
+
+/**
+ * Rechecks an invalid history with a guessed initial value. Returns null if the history suggests no such
+ * value.
+ */
+export function checkAlternativeStart(
+  history: readonly Operation[],
+  workload: string,
+  check: (history: readonly Operation[]) => Validity,
+): { readonly valid: Validity; readonly isLikely: boolean; readonly finding: Finding } | null {
+  const alternative = findAlternativeStart(history, workload);
+  if (alternative === null) return null;
+  const valid = check(alternative.history);
+  const initialValue = historyValue(alternative.initialValue);
+  const fitsExample = workload === "lin-kv" && alternative.initialValue === 0 && !history.some(hasKey);
+  const finding = plainFinding("initial-value", "warning", {
+    headline: phrase(valid === false ? "invalid-from-either-start" : "depends-on-start", { initialValue }),
+    because: [
+      fitsExample
+        ? phrase("advice-use-register-workload")
+        : phrase("advice-write-initial-value", { initialValue }),
+    ],
+  });
+  return { valid, isLikely: alternative.isLikely, finding };
+}
+
+function findAlternativeStart(history: readonly Operation[], workload: string): AlternativeStart | null {
+  if (workload === "lin-kv") return findRegisterStart(history);
+  return workload === "txn-rw-register" ? findTxnStart(history) : null;
+}
+
+function findRegisterStart(history: readonly Operation[]): AlternativeStart | null {
+  const isKeyed = history.some(hasKey);
+  const keys = new Map<Identity, Datum>();
+  const writtenKeys = new Set<Identity>();
+  /**
+   * A process is *early* if it started its current operation before the first write to that key completed.
+   */
+  const earlyProcesses = new Set<Operation["process"]>();
+  /**
+   * The `[key, value]` pair of every write invoked so far. (`emptyKeys`, below, tracks the keys for which a
+   * read returned nil.)
+   */
+  const knownValues = new Set<Identity>();
+  const emptyKeys = new Set<Identity>();
+  let commonValue: Datum | undefined;
+  let unwrittenValue: Datum | undefined;
+  for (const { process, type, f, value } of history) {
+    if (process === "nemesis" || type === "fail" || type === "info") continue;
+    const [key = null, argument = null] = isKeyed && isVector(value) ? value : [null, value];
+    const keyId = identityOf(key);
+    keys.set(keyId, key);
+    if (type === "invoke") {
+      if (writtenKeys.has(keyId)) earlyProcesses.delete(process);
+      else earlyProcesses.add(process);
+      const written = f === "cas" ? (itemsOf(argument)?.[1] ?? null) : argument;
+      if (f !== "read") knownValues.add(identityOf([key, written]));
+      continue;
+    }
+    if (f !== "read") writtenKeys.add(keyId);
+    if (f === "write") continue;
+    const observed = f === "cas" ? (itemsOf(argument)?.[0] ?? null) : argument;
+    if (observed === null) emptyKeys.add(keyId);
+    if (!earlyProcesses.has(process) || emptyKeys.has(keyId)) continue;
+    if (COMMON_INITIAL_VALUES.includes(observed)) commonValue ??= observed;
+    if (!knownValues.has(identityOf([key, observed]))) unwrittenValue ??= observed;
+  }
+  const isLikely = commonValue !== undefined && emptyKeys.size === 0;
+  const initialValue = isLikely ? commonValue : unwrittenValue;
+  if (initialValue === undefined) return null;
+
+  const initialWrites: Operation[] = [];
+  for (const key of keys.values()) {
+    const value = isKeyed ? [key, initialValue] : initialValue;
+    const invocation: Operation = { index: 0, time: 0, type: "invoke", process: 0, f: "write", value };
+    initialWrites.push(invocation, { ...invocation, type: "ok" });
+  }
+  return {
+    initialValue,
+    isLikely,
+    history: [...initialWrites, ...history].map((op, index) => ({ ...op, index })),
+  };
+}
+
+/**
+ * Looks for an initial value in a transactional history: one that is read but never written. Every read of it
+ * must have seen the initial state, so replacing it with nil gives an equivalent history.
+ */
+function findTxnStart(history: readonly Operation[]): AlternativeStart | null {
+  const readValues = new Set<Datum>();
+  const writtenValues = new Set<Datum>();
+  for (const { process, type, value } of history) {
+    if (process === "nemesis") continue;
+    for (const microOp of itemsOf(value) ?? []) {
+      const [f = null, , argument = null] = itemsOf(microOp) ?? [];
+      if (wireJson(f) === "w") writtenValues.add(argument);
+      else if (type === "ok") readValues.add(argument);
+    }
+  }
+  const unwritten = [...readValues].filter((value) => typeof value !== "object" && !writtenValues.has(value));
+  const commonValue = COMMON_INITIAL_VALUES.find((value) => unwritten.includes(value));
+  const initialValue = commonValue ?? unwritten[0];
+  if (initialValue === undefined || readValues.has(null)) return null;
+
+  function renameToNil(microOp: Datum): Datum {
+    const [f = null, key = null, argument] = itemsOf(microOp) ?? [];
+    return argument === initialValue ? [f, key, null] : microOp;
+  }
+  const renamed = history.map((op) => ({ ...op, value: itemsOf(op.value)?.map(renameToNil) ?? op.value }));
+  return { initialValue, isLikely: commonValue !== undefined, history: renamed };
+}

@@ -1,0 +1,60 @@
+/** Converts a checked run to the input of the HTML report. */
+
+import { type Files, type TraceHeader, traceHeaderLine, traceLine } from "@gossip-glomers/trace";
+import type { JudgedRun } from "../run/outcome.ts";
+import type { Workload } from "../workloads/workload.ts";
+import { type CheckedRun, checkRun, isAboutRun } from "./check-run.ts";
+import { NO_OVERRIDES } from "./check-settings.ts";
+
+/**
+ * Checks a stored run with its recorded settings.
+ *
+ * @param workload - replaces the recorded one
+ * @throws {StoreError} if a file of the run is malformed
+ * @throws {OptionError} if its workload cannot be determined
+ */
+export function readJudgedRun(directory: string, files: Files, workload: Workload | null = null): JudgedRun {
+  return toJudgedRun(checkRun(directory, { ...NO_OVERRIDES, workload }, files));
+}
+
+export function toJudgedRun(checked: CheckedRun): JudgedRun {
+  const { config, run, valid, results, findings, again, workloadFile, countServerBytes } = checked;
+  return {
+    header: checked.header ?? synthesizeHeader(config.workload, run),
+    run,
+    valid,
+    results,
+    countServerBytes,
+    // For a bare history file, also keep the notes on which settings we assumed. The reader needs them to
+    // understand the verdict.
+    findings: checked.isBareHistory ? findings : findings.filter(isAboutRun),
+    again,
+    workloadFile,
+    maelstromArguments: checked.arguments,
+    // Add the log files only if the trace has no logs. Our own traces include timestamped logs.
+    ...(run.logs.size === 0 && { nodeLogs: checked.nodeLogs, nodeLogLengths: checked.nodeLogLengths }),
+  };
+}
+
+/** Builds a minimal header for a run that did not record its options. */
+function synthesizeHeader(workload: string, { operationEvents }: JudgedRun["run"]): TraceHeader {
+  const nodes = new Set([...operationEvents.values()].flatMap(({ node }) => node ?? []));
+  return {
+    kind: "run",
+    version: 1,
+    workload,
+    nodes: [...nodes].sort(),
+    clock: "wall",
+    seed: 0,
+    options: {},
+    keyOrder: "maelstrom",
+  };
+}
+
+/** Prints a run's trace. For a Maelstrom run, this is the reconstructed trace. */
+export function printTrace({ header, run }: JudgedRun): string {
+  // A bare history has no events, only operations.
+  const events =
+    run.events.length > 0 ? run.events : run.history.map((op) => ({ kind: "op" as const, at: op.time, op }));
+  return [traceHeaderLine(header), ...events.map(traceLine)].join("\n");
+}

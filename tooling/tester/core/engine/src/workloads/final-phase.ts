@@ -1,0 +1,135 @@
+/**
+ * Implements the final phase. After the recovery, clients read all data back from every node, and retry each
+ * request (a "question") until it is answered. Even a correct node may need retries, for example if the first
+ * request triggers an election.
+ *
+ * Each workload lists its own stages. `checkFinalPhase` in `checkers` judges them by the same rules.
+ */
+import {
+  type FinalPhaseRules,
+  findClient,
+  isAnswered,
+  isExcusedRefusal,
+  listFinalCalls,
+} from "@gossip-glomers/checkers";
+import {
+  type Attempt,
+  askQuestions,
+  type FinalStage,
+  type OpSpec,
+  type Question,
+  type RecoveryProbe,
+  seconds,
+} from "@gossip-glomers/simulator/workloads";
+import type { Nanoseconds, Operation } from "@gossip-glomers/trace";
+import type { WorkloadOptions } from "./workload-options.ts";
+
+/**
+ * Clients retry for at least this long, even with a short `--recovery`. Otherwise a single 5 s timeout could
+ * mark a node as dead.
+ */
+const MIN_PATIENCE_SECONDS = 10;
+
+/** Here, `concurrency` includes the clients that this phase adds, so every node has at least one. */
+export type FinalOptions = Pick<
+  WorkloadOptions,
+  "nodes" | "concurrency" | "recoverySeconds" | "maxTxnLength" | "ownKeys" | "hasShortEnding"
+>;
+
+export interface FinalPhase extends FinalPhaseRules {
+  listStages(options: FinalOptions): readonly FinalStage[];
+  /** Ends the recovery period early. Without a probe, the run waits the full period. */
+  readonly probeRecovery?: RecoveryProbe;
+  /** Whether the latency stays as it is, because it affects figures that a challenge limits. */
+  readonly keepsLatency?: boolean;
+}
+
+/** Returns how long the final phase retries a request. */
+export function computePatience(recoverySeconds: number): Nanoseconds {
+  return seconds(Math.max(recoverySeconds, MIN_PATIENCE_SECONDS));
+}
+
+/** An operation, or a function that makes a new one for each attempt. */
+export type Ask = OpSpec | Question["createOp"];
+
+/**
+ * Creates a stage in which clients send their final requests. Skips clients that gave up in an earlier stage,
+ * because they would only time out again.
+ *
+ * @param listAsks - returns the questions of each client. Client i belongs to node i mod n.
+ */
+export function createStage(
+  rules: FinalPhaseRules,
+  { concurrency, recoverySeconds }: FinalOptions,
+  listAsks: (history: readonly Operation[]) => readonly (readonly Ask[])[],
+): FinalStage {
+  return (history) => {
+    const { isSettledBy, hasGivenUp } = reviewStages(rules, concurrency, history);
+    const toQuestion = (ask: Ask): Question => ({
+      createOp: (attempts, random) => ({
+        ...(typeof ask === "function" ? ask(attempts, random) : ask),
+        final: true,
+      }),
+      isSettledBy,
+    });
+    const questions = listAsks(history).map((asks, client) =>
+      hasGivenUp(client) ? [] : asks.map(toQuestion),
+    );
+    return askQuestions(questions, computePatience(recoverySeconds));
+  };
+}
+
+interface Review {
+  isSettledBy(attempt: Attempt): boolean;
+  /** Whether a client's last request never got an acceptable answer. */
+  hasGivenUp(client: number): boolean;
+}
+
+/** Reviews the stages that have ended. */
+export function reviewStages(
+  rules: FinalPhaseRules,
+  concurrency: number,
+  history: readonly Operation[],
+): Review {
+  const earlier = listFinalCalls(history);
+  const findOmission = rules.inspectAnswers?.(history, concurrency);
+  const isSettledBy = (attempt: Attempt): boolean =>
+    isAnswered(attempt.completion, rules)
+      ? findOmission?.(attempt) === undefined
+      : isExcusedRefusal(attempt, listFinalCalls(history), { ...rules, concurrency });
+  return {
+    isSettledBy,
+    hasGivenUp(client) {
+      const last = earlier.findLast(({ invocation }) => findClient(invocation, concurrency) === client);
+      return last !== undefined && !isSettledBy(last);
+    },
+  };
+}
+
+/** Calls `transform` for the first client of each node. */
+export function mapNodes<T>({ nodes }: FinalOptions, transform: (client: number) => T): T[] {
+  return nodes.map((_, client) => transform(client));
+}
+
+/** Creates a final phase in which every client performs just one operation, `op`. */
+export function askEveryClient(op: OpSpec): FinalPhase {
+  return {
+    listStages: (options) => [
+      createStage({}, options, () => Array.from({ length: options.concurrency }, () => [op])),
+    ],
+  };
+}
+
+/** Returns the lowest integer above all numeric keys. */
+export function findUnusedKey(keys: readonly unknown[]): number {
+  let unused = 0;
+  for (const key of keys) {
+    if (typeof key === "number") unused = Math.max(unused, Math.floor(key) + 1);
+  }
+  return unused;
+}
+
+export function splitIntoChunks<T>(items: readonly T[], size: number): T[][] {
+  const count = Math.ceil(items.length / size);
+  return Array.from({ length: count }, (_, chunk) => items.slice(chunk * size, (chunk + 1) * size));
+}

@@ -1,0 +1,68 @@
+/** A real-time run in which glomers was suspended neither passes nor fails, unless it proves a mistake. */
+
+import { echo, type Node } from "@gossip-glomers/protocol";
+import { type MachineLoad, NS_PER_SECOND, type TraceEvent } from "@gossip-glomers/trace";
+import { expect, test } from "vitest";
+import { inVirtualTime, parseTestArguments } from "../src/index.ts";
+import { judgeRecording, recordRun } from "../src/run/run-and-judge.ts";
+
+const options = parseTestArguments(
+  "-w echo --module any --node-count 1 --time-limit 3 --availability total".split(" "),
+);
+
+type Reply = (value: string) => string | Promise<string>;
+
+const correct: Reply = (value) => value;
+const wrong: Reply = () => "wrong";
+const silent: Reply = () => new Promise(() => {});
+
+/** The stall begins 2 s after the first operation. */
+function createLoad(stallMs: number): MachineLoad {
+  const samples = [
+    { durationMs: 2_000, stallMs: 0, waitedMs: 0, nodes: [] },
+    { durationMs: stallMs, stallMs, waitedMs: stallMs, nodes: [] },
+  ];
+  return { seconds: 2 + stallMs / 1000, latestMs: stallMs, starvedSeconds: 0, samples };
+}
+
+async function judge(reply: Reply, stallMs: number, added: readonly TraceEvent[] = []) {
+  const server = (node: Node) =>
+    node.serve(echo, { echo: async (request) => ({ echo: await reply(String(request.echo)) }) });
+  const recording = await recordRun({ options, seed: 1, environment: inVirtualTime(server) });
+  const config = { options, seed: 1, machineLoad: () => createLoad(stallMs) };
+  const outcome = await judgeRecording(config, { ...recording, events: [...recording.events, ...added] });
+  if (outcome.kind === "crashed") throw new Error(outcome.reason);
+  return outcome.judged;
+}
+
+test.each([
+  ["withdraws a pass", correct, "valid", "unknown"],
+  ["excuses a timeout", silent, "invalid", "unknown"],
+  ["does not excuse a wrong answer", wrong, "invalid", "invalid"],
+])("a suspension %s, and a short stall changes nothing", async (_, reply, afterStall, afterSuspension) => {
+  expect((await judge(reply, 900)).status).toBe(afterStall);
+  expect((await judge(reply, 40_000)).status).toBe(afterSuspension);
+});
+
+test("the only finding names the suspension", async () => {
+  const { findings } = await judge(silent, 40_000);
+  expect(findings.map(({ story }) => story.headline)).toEqual([
+    expect.stringContaining("suspended for 40 s"),
+  ]);
+});
+
+test.each([
+  [1, "crashed"],
+  [30, "unknown"],
+])("a node that exits at %d s leaves the run %s", async (seconds, status) => {
+  const fault = { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] } as const;
+  const exit: TraceEvent = { kind: "fault", at: seconds * NS_PER_SECOND, node: "n0", fault };
+  expect((await judge(correct, 40_000, [exit])).status).toBe(status);
+});
+
+test("a setup that timed out is no crash", async () => {
+  const crash = { reason: "n0 did not reply to init", isNodesFault: false, hasSetupFailed: true };
+  const config = { options, seed: 1, machineLoad: () => createLoad(40_000) };
+  const outcome = await judgeRecording(config, { events: [], crash, stopReason: null });
+  expect(outcome).toMatchObject({ judged: { status: "unknown" } });
+});

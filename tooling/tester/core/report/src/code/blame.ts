@@ -1,0 +1,110 @@
+/** Finds the executions to blame for a failure, based on its story and on recorded facts. */
+import { listThrowingLines, type StoryStep } from "@gossip-glomers/diagnostics";
+import {
+  bodyField,
+  type Execution,
+  findUnmatchedReplies,
+  type Run,
+  type RunCode,
+} from "@gossip-glomers/trace";
+import { formatSource } from "../format.ts";
+import { type Failure, findExecutions, findWrongStep } from "./failure.ts";
+import { hasFact, isProven, isStalled, listStatements, losesData } from "./lines.ts";
+
+/** Orders steps by importance: the root cause, the wrong reply, and then the rest. */
+export function rankSteps({ steps, subject }: Failure): StoryStep[] {
+  const main = [...steps.filter(({ isGuilty }) => isGuilty), ...steps.filter(({ isWrong }) => isWrong)];
+  // If a request is unanswered, skip steps about other messages, which may be unrelated.
+  const request = subject.waiting?.request.id;
+  return [...main, ...steps.filter(({ message }) => request === undefined || message === request)];
+}
+
+/**
+ * Returns the executions that performed a step. If a handler starts a timer that sends the reply, returns
+ * both executions.
+ */
+export function findActors(step: StoryStep, executions: readonly Execution[], run: Run): Execution[] {
+  const involved = findExecutions(step, executions, run).filter((each) => listStatements(each).length > 0);
+  // For the last message before a node went silent, show the receiver rather than the sender.
+  const node = step.precedesSilence ? (step.to ?? step.node) : step.node;
+  const local = involved.filter((execution) => execution.node === node);
+  return local.length > 0 ? local : involved.slice(0, 1);
+}
+
+/**
+ * Finds the most important step that has recorded executions, and returns those executions. Adds every
+ * execution that contains an `isProven` line.
+ */
+export function listBlamed(failure: Failure, executions: readonly Execution[], run: Run): Execution[] {
+  const { steps, subject } = failure;
+  const proven = executions.filter(({ lines }) => lines.some(isProven));
+  const waiting = executions.filter(({ message }) => message === subject.waiting?.request.id);
+  // A stall fully explains the failure, so ignore the story's steps.
+  if (proven.some(({ lines }) => lines.some(isStalled))) return [...proven, ...waiting];
+  const step = rankSteps(failure).find((each) => findActors(each, executions, run).length > 0);
+  if (step === undefined) return proven;
+  const blamed = [...findActors(step, executions, run), ...proven];
+  // If the nodes fell silent, the only recorded timers are those that sent the last messages, or failed to
+  // retry.
+  if (failure.healedAt !== undefined)
+    return [...blamed, ...executions.filter(({ message }) => message === null)];
+  if (step.precedesSilence !== true) return blamed;
+  // Also blame the execution that sent the node's last lost message. If none was lost, blame the unanswered
+  // request's handler.
+  const lost = steps.findLast(({ role, node }) => role === "lost" && node === (step.to ?? step.node));
+  return [...blamed, ...(lost === undefined ? waiting : findActors(lost, executions, run))];
+}
+
+/**
+ * Finds an execution with a recorded problem. Prefers the executions in the story. Any other must have
+ * thrown, because a problem such as a missing reply is normal for gossip. Data that it lost counts only if
+ * the story blames no step but the wrong one, because nodes also ignore fields on purpose.
+ */
+export function findFaulty(
+  { steps }: Failure,
+  executions: readonly Execution[],
+  run: Run,
+): Execution | undefined {
+  const inStory = steps.flatMap((step) => findExecutions(step, executions, run));
+  const hasCause = steps.some(({ isGuilty, isWrong }) => isGuilty && !isWrong);
+  const isFaulty = (each: Execution): boolean =>
+    (!hasCause && each.lines.some(losesData)) || hasThrown(each, run);
+  return inStory.find(({ lines }) => lines.some(hasFact)) ?? executions.find(isFaulty);
+}
+
+function hasThrown({ node, lines }: Execution, run: Run): boolean {
+  if (!lines.some(hasFact)) return false;
+  const throwing = new Set(listThrowingLines(run, node).map(formatSource));
+  return lines.some((line) => throwing.has(formatSource(line)));
+}
+
+/**
+ * When a node stops replying, the story blames the last message before the silence. The recording may show
+ * that the node stalled on a different message. In that case, moves the blame to the step flagged `isWrong`.
+ */
+export function correctStallBlame(steps: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
+  const stalled = code?.executions.find(({ lines }) => lines.some(isStalled));
+  const marked = steps.find(({ precedesSilence }) => precedesSilence);
+  if (stalled === undefined || marked === undefined || stalled.message === marked.message) return steps;
+  return steps.map(({ isGuilty: _, precedesSilence: __, ...step }) =>
+    step.isWrong === true ? { ...step, isGuilty: true } : step,
+  );
+}
+
+/** The errors that describe a key's value: `key-does-not-exist`, `key-already-exists` and `precondition-failed`. */
+const VALUE_ERROR_CODES: readonly unknown[] = [20, 21, 22];
+
+/**
+ * Whether a reply had a wrong value, or an error that misstates a key's value. False for other errors, and for
+ * late, malformed or unmatched replies.
+ */
+export function isAboutValue(failure: Failure, run: Run): boolean {
+  const wrong = findWrongStep(failure);
+  if (failure.isAtNamedLines || failure.subject.waiting !== undefined || wrong?.role !== "answer")
+    return false;
+  if (findUnmatchedReplies(run).some(({ reply }) => reply.id === wrong.message)) return false;
+  const reply = run.messages.get(wrong.message ?? -1);
+  if (failure.subject.key !== undefined && VALUE_ERROR_CODES.includes(reply && bodyField(reply, "code")))
+    return true;
+  return wrong.operation === undefined || run.operationEvents.get(wrong.operation)?.op.type === "ok";
+}

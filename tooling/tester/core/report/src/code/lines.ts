@@ -1,0 +1,185 @@
+/** Classifies the lines of an execution. */
+import {
+  type ExecutedLine,
+  type Execution,
+  involvesClient,
+  isExactRecord,
+  isSameText,
+  Journal,
+  type Run,
+  typeOf,
+} from "@gossip-glomers/trace";
+import { formatSource } from "../format.ts";
+
+/** Returns the lines of an execution without routine ones, such as logging and passed error checks. */
+export function listStatements({ lines }: Execution): readonly ExecutedLine[] {
+  return lines.filter((line) => {
+    const isRoutine = line.role === "plumbing" || line.role === "minor";
+    return (
+      !isRoutine ||
+      isNamed(line) ||
+      isInInterference(line) ||
+      line.printsText === true ||
+      hasFact(line) ||
+      line.messages.length > 0 ||
+      line.waited !== undefined ||
+      (line.role === "minor" && line.logged !== undefined)
+    );
+  });
+}
+
+/** Returns a key shared by all visits of a statement. A listing shows one visit per key. */
+export function toFoldKey(line: ExecutedLine): string {
+  return `${formatSource(line)} ${line.isResumed === true}`;
+}
+
+/** Like `toFoldKey`, but tells the two outcomes of a condition apart. */
+export function toOutcomeKey(line: ExecutedLine): string {
+  return `${toFoldKey(line)} ${skipsCode(line)}`;
+}
+
+/** Returns the names of the state that executions have read or written. */
+export function listState(executions: readonly Execution[], access: "reads" | "writes"): ReadonlySet<string> {
+  return new Set(executions.flatMap(listStatements).flatMap((line) => line[access] ?? []));
+}
+
+/** Whether an execution starts or configures its node. */
+export function isSetup({ message, at }: Execution, run: Run): boolean {
+  if (message === null) return at === 0;
+  const handled = run.messages.get(message);
+  return handled !== undefined && ["init", "topology"].includes(typeOf(handled) ?? "");
+}
+
+export function keepsValue({ effect }: ExecutedLine): boolean {
+  return effect === "keeps";
+}
+
+export function getStart({ lines }: Execution): number {
+  return lines[0]?.order ?? 0;
+}
+
+export function isNamed({ visits }: ExecutedLine): boolean {
+  return visits.length > 0;
+}
+
+export function hasFact({ facts }: ExecutedLine): boolean {
+  return facts.length > 0;
+}
+
+export function isStalled({ facts }: ExecutedLine): boolean {
+  return facts.some(({ kind }) => kind === "stalled");
+}
+
+export function erasesValue({ effect }: ExecutedLine): boolean {
+  return effect === "erases";
+}
+
+export function removesValue({ effect }: ExecutedLine): boolean {
+  return effect === "removes";
+}
+
+export function lowersCount({ effect }: ExecutedLine): boolean {
+  return effect === "lowers";
+}
+
+export function isInSuspectTurn(line: ExecutedLine): boolean {
+  return line.isInSuspectTurn === true;
+}
+
+/** Whether the recording suggests that this visit of the line did the damage, without proving it. */
+export function isSuspect(line: ExecutedLine): boolean {
+  return isInSuspectTurn(line) || lowersCount(line) || removesValue(line);
+}
+
+export function stopsResending(line: ExecutedLine): boolean {
+  return line.stopsResending === true;
+}
+
+export function isInInterference({ interference }: ExecutedLine): boolean {
+  return interference !== undefined;
+}
+
+export function misusesState({ interference }: ExecutedLine): boolean {
+  return interference?.includes("misuses") === true;
+}
+
+/** Whether the story or the recording ties the failure to this visit of the line. */
+export function isProven(line: ExecutedLine): boolean {
+  return isNamed(line) || isStalled(line) || erasesValue(line) || stopsResending(line);
+}
+
+export function losesData({ facts }: ExecutedLine): boolean {
+  return facts.some(
+    ({ kind }) => kind === "assertion-fails" || kind === "not-decoded" || kind === "not-encoded",
+  );
+}
+
+export function repliesLate({ facts }: ExecutedLine): boolean {
+  return facts.some(({ kind }) => kind === "late-reply");
+}
+
+/** Whether the line wrote to the node's state. Stored listings record that as the role `major`. */
+export function writesState({ role }: ExecutedLine): boolean {
+  return role === "major";
+}
+
+/** Whether a store is known to have changed the node's state. */
+export function changesState(line: ExecutedLine): boolean {
+  return writesState(line) && line.values.some(({ before }) => before !== undefined);
+}
+
+type Value = ExecutedLine["values"][number];
+
+/**
+ * Returns the value that a write left in a variable or a field. It may be named after an alias or an element.
+ */
+export function findStored({ values, writes }: ExecutedLine, state: string): Value | undefined {
+  const whole = values.find(({ name }) => name.replace(/^\w+\./, ".") === state);
+  return whole ?? values.find(({ before }) => before !== undefined && writes?.length === 1);
+}
+
+/**
+ * Whether a read shows another value than a write left. A lookup such as `item = items.get(key)` shows only
+ * its result, which must then occur in the stored value.
+ */
+export function contradicts({ values, assigns }: ExecutedLine, stored: Value | undefined): boolean {
+  if (stored === undefined) return false;
+  const same = values.find(({ name }) => name === stored.name);
+  if (same !== undefined) return !isSameText(same.text, stored.text);
+  const results = values.filter(({ name }) => assigns?.includes(name));
+  const contents = toWords(stored.text);
+  return results.length > 0 && !results.some(({ text }) => contents.includes(toWords(text)));
+}
+
+/** Drops a printed value's keys and punctuation, and puts a space on both sides of each remaining word. */
+function toWords(text: string): string {
+  return ` ${text.replace(/\w+"?(:| =>)/g, "")} `.replace(/[^\w-]+/g, " ");
+}
+
+/** Whether the line skipped other code: an early exit, a false branch, or a loop with no iterations. */
+export function skipsCode({ action, isFalse }: ExecutedLine): boolean {
+  if (action === "guard" || action === "check") return isFalse !== true;
+  return action === "loop" || (action === "branch" && isFalse === true);
+}
+
+/** Whether the line sent a message to a node or service. Replies do not count. */
+export function callsServer({ messages }: ExecutedLine, run: Run): boolean {
+  return messages.some((id) => {
+    const message = run.messages.get(id);
+    return message !== undefined && !involvesClient(message) && !Journal.of(run).isReply(message);
+  });
+}
+
+const ENVELOPE_FIELDS = ["type", "msg_id", "in_reply_to"];
+
+/** Whether a message is a reply that carries no data. */
+export function isAcknowledgement(id: number, run: Run): boolean {
+  const body = run.messages.get(id)?.body;
+  if (!isExactRecord(body) || !("in_reply_to" in body)) return false;
+  return Object.keys(body).every((field) => ENVELOPE_FIELDS.includes(field));
+}
+
+/** Whether the line sent or received anything but an acknowledgement. */
+export function exchangesData({ messages }: ExecutedLine, run: Run): boolean {
+  return messages.some((id) => !isAcknowledgement(id, run));
+}

@@ -1,0 +1,140 @@
+/** Decides what the replay of a failed run must record, and adds what only the original run can tell. */
+import type { StoryStep } from "@gossip-glomers/diagnostics";
+import {
+  clientRequests,
+  type Execution,
+  findOutcome,
+  groupBy,
+  isClient,
+  isIgnored,
+  isNode,
+  isUnanswered,
+  Journal,
+  type LineFact,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+  type Visit,
+} from "@gossip-glomers/trace";
+import { isAboutValue } from "./blame.ts";
+import { type Failure, listStepMessages } from "./failure.ts";
+
+/** The second run continues this long after the last cited step, so that handlers can finish. */
+const GRACE: Nanoseconds = 1e9;
+
+/** `RecordingRequest` in the guests package describes these fields. */
+interface RecordingPlan {
+  readonly messages: ReadonlySet<number>;
+  readonly followed: ReadonlySet<number>;
+  readonly wrong: ReadonlySet<number> | undefined;
+  readonly blamedNode: string | undefined;
+  readonly subject: { readonly key: string | undefined; readonly value: string | undefined };
+  readonly visits: readonly Visit[];
+  readonly wait: { readonly node: string; readonly from: Nanoseconds; readonly to: Nanoseconds } | undefined;
+  readonly lastAttempt: number | undefined;
+  readonly healedAt: Nanoseconds | undefined;
+  readonly until: Nanoseconds;
+}
+
+/** The failure must have at least one step. */
+export function planRecording(failure: Failure, run: Run, isStorm = false): RecordingPlan {
+  const { steps, subject } = failure;
+  const storyEnd = Math.max(...steps.map(({ at, arrives }) => arrives ?? at));
+  const until = isStorm ? storyEnd : storyEnd + GRACE;
+  const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
+  const messages = new Set([...cited, ...listIgnoredRequests(run)]);
+  if (failure.lastAttempt !== undefined) messages.add(failure.lastAttempt);
+  const wrongSteps = isAboutValue(failure, run)
+    ? steps.filter(({ isGuilty, isWrong }) => isGuilty || isWrong)
+    : [];
+  const followed = new Set(wrongSteps.flatMap(({ message }) => message ?? []));
+  const visits = steps.flatMap(({ visit }) => visit ?? []);
+  const { key, value } = subject;
+  // If no step points to a source line, record the line at which the node was waiting.
+  const waiting = visits.length === 0 ? subject.waiting : undefined;
+  const wait = waiting && { node: waiting.node, from: waiting.at, to: Math.min(waiting.until, storyEnd) };
+  const wrong = steps.filter(({ isWrong }) => isWrong).flatMap((step) => listStepMessages(step, run));
+  return {
+    wrong: isAboutValue(failure, run) ? new Set(wrong) : undefined,
+    blamedNode: failure.blamedNode,
+    messages,
+    followed,
+    subject: { key, value },
+    visits,
+    wait,
+    lastAttempt: failure.lastAttempt,
+    healedAt: failure.healedAt,
+    until,
+  };
+}
+
+export function annotateExecutions(
+  executions: readonly Execution[],
+  steps: readonly StoryStep[],
+  run: Run,
+  notesUnfinishedHandlers: boolean,
+): readonly Execution[] {
+  return executions
+    .map((execution) => markWitness(execution, steps, run))
+    .map((execution) =>
+      execution.hasEnded || notesUnfinishedHandlers ? markOutcome(execution, run) : execution,
+    );
+}
+
+/**
+ * Sets `isWitness` if the execution received a message that the finding cites. We store the flag because
+ * reports cannot always compute it. A report that shows the whole run does not have the finding's steps.
+ */
+function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
+  const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
+  const received = new Set(ids.filter((id) => id !== null && run.messages.get(id)?.dest === execution.node));
+  const arrivals = steps.filter((step) => listStepMessages(step, run).some((id) => received.has(id)));
+  const wasGivenValue = arrivals.some(({ gives }) => gives?.includes(execution.node));
+  return { ...execution, isWitness: arrivals.length > 0, wasGivenValue };
+}
+
+/** Finds the request types that no node ever answered, and returns the first unanswered request of each. */
+function listIgnoredRequests(run: Run): number[] {
+  const requests = [...run.messages.values()].filter(
+    (message) => isNode(message.dest) && Journal.of(run).isRequest(message),
+  );
+  return [...groupBy(requests, typeOf).values()]
+    .filter((sameType) => sameType.every((request) => findOutcome(run, request).reply === undefined))
+    .flatMap((sameType) => sameType.find((request) => isUnanswered(run, request))?.id ?? []);
+}
+
+function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
+  if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) {
+    if (hasEnded) return { kind: "no-reply" };
+    // The handler may still be running (in JavaScript we can never tell). Report a missing reply only if the
+    // node had time to send it before the node or the run stopped.
+    return isClient(request.src) && isIgnored(run, request) ? { kind: "unanswered" } : null;
+  }
+  const deadline = clientRequests(run).find((asked) => asked.request === request)?.until;
+  if (deadline === undefined) return null;
+  const { kind, reply } = findOutcome(run, request, deadline);
+  // Do not blame the code if it replied in time and the network delayed the reply.
+  return kind === "late" && (reply === undefined || reply.at >= deadline) ? { kind: "late-reply" } : null;
+}
+
+/**
+ * Annotates the handler's last line if its reply was missing or late. We look for the reply in the original
+ * run, because the replay ends early.
+ */
+function markOutcome(execution: Execution, run: Run): Execution {
+  const request = execution.message === null ? undefined : run.messages.get(execution.message);
+  if (request === undefined) return execution;
+  const fact = describeOutcome(run, request, execution.hasEnded);
+  if (fact === null) return execution;
+  // Prefer the line that sent the reply. The last executed line may belong to a later timer or callback.
+  const replyId = Journal.of(run).replyTo(request)?.id;
+  const end = execution.lateReplyOrder ?? Number.POSITIVE_INFINITY;
+  const last =
+    execution.lines.find(({ messages }) => replyId !== undefined && messages.includes(replyId)) ??
+    execution.lines.findLast(({ role, order = 0 }) => role !== "plumbing" && order <= end);
+  const lines = execution.lines.map((line) =>
+    line === last ? { ...line, facts: [...line.facts, fact] } : line,
+  );
+  return { ...execution, lines };
+}

@@ -1,0 +1,75 @@
+/**
+ * The code that handles a value often reads other state, such as a peer list or a watermark. This module
+ * finds the code that set that state. It computes a backward dynamic slice (Korel and Laski, "Dynamic Program
+ * Slicing", 1988), visiting each statement once.
+ */
+import type { ExecutedLine } from "@gossip-glomers/trace";
+import type { FoldCache, FoldedExecution } from "./dependences.ts";
+import { getStart, isSetup, keepsValue, toFoldKey } from "./lines.ts";
+import type { Links, Site } from "./links.ts";
+
+/**
+ * Returns each write that `readers` depend on, followed by the lines that computed its value. Then follows
+ * those lines back to earlier writes and message senders.
+ *
+ * @param isSettled - whether a line needs no further explanation
+ */
+export function listSources(
+  readers: readonly Site[],
+  isSettled: (store: Site) => boolean,
+  folds: FoldCache,
+  links: Links,
+): Site[] {
+  const visited = new Set<string>();
+  const sources: Site[] = [];
+  const queue = new Set<Site>();
+  // All readers of a variable in one execution lead to the same statements, so look each variable up once.
+  const lookedUp = new Set<string>();
+  function enqueueStores({ execution, line }: Site): void {
+    const toKey = (name: string): string => `${getStart(execution)} ${name}`;
+    const reads = (line.reads ?? []).filter((name) => !lookedUp.has(toKey(name)));
+    for (const name of reads) lookedUp.add(toKey(name));
+    for (const store of links.listStores({ execution, line: { ...line, reads } })) queue.add(store);
+  }
+  readers.forEach(enqueueStores);
+  for (const { execution, line: store } of queue) {
+    if (visited.has(toFoldKey(store)) || isSettled({ execution, line: store })) continue;
+    const folded = folds.fold(execution, store);
+    const visits = folded.lines.filter((line) => toFoldKey(line) === toFoldKey(store));
+    // If the missing value was still present after this write, the write is not at fault. Do not trace its
+    // inputs.
+    for (const line of keepsValue(store) && execution.isWitness ? visits : folded.slice(visits)) {
+      if (visited.has(toFoldKey(line)) || isSettled({ execution, line })) continue;
+      visited.add(toFoldKey(line));
+      sources.push({ execution, line });
+      enqueueStores({ execution, line });
+    }
+    for (const sender of links.listSenders(execution.message ?? -1)) queue.add(sender);
+  }
+  return sources;
+}
+
+/** Returns the setup lines that started a timer, if the recording shows that timer running only once. */
+export function listStartOfStoppedTimer(timer: FoldedExecution, folds: FoldCache, links: Links): Site[] {
+  const { outline, focus } = folds;
+  const [entry] = timer.lines;
+  if (entry === undefined || timer.execution.message !== null) return [];
+  const others = links.listOnNode(timer.execution.node).filter((other) => other !== timer.execution);
+  const setup = others.filter((other) => isSetup(other, focus.run));
+  const runsEntry = (line: ExecutedLine): boolean => toFoldKey(line) === toFoldKey(entry);
+  if (others.some((other) => other.message === null && !setup.includes(other) && other.lines.some(runsEntry)))
+    return [];
+  const { blocks } = outline.locate(entry);
+  return setup.flatMap((execution) => {
+    const { lines } = folds.fold(execution);
+    // If the timer is a background loop, include the setup lines that its thread ran before reaching the
+    // loop.
+    const thread = lines.find(runsEntry)?.thread;
+    const starts = (line: ExecutedLine): boolean =>
+      outline.mentions(line, entry) ||
+      outline.locate(line).names.has(timer.tree.getCall(entry)?.name ?? "") ||
+      (line.file === entry.file && blocks.includes(line.line)) ||
+      (thread !== undefined && line.thread === thread);
+    return lines.filter(starts).map((line) => ({ execution, line }));
+  });
+}

@@ -1,0 +1,142 @@
+/**
+ * Follows a value from the last place where it was known to be intact, towards the node that sent the wrong
+ * reply. The value travels in messages, and through state that a timer reads. The path includes such a timer
+ * even if it sent nothing.
+ */
+import { isReadOnly, type StoryStep } from "@gossip-glomers/diagnostics";
+import { type Execution, isClient, type Run } from "@gossip-glomers/trace";
+import { findActors, listBlamed } from "./blame.ts";
+import { extendPath, listCallees, mayCarry, type Search } from "./extend-path.ts";
+import { listFailedWriters } from "./failed-write.ts";
+import { type Failure, findWrongStep } from "./failure.ts";
+import {
+  erasesValue,
+  getStart,
+  isInSuspectTurn,
+  keepsValue,
+  listState,
+  lowersCount,
+  stopsResending,
+} from "./lines.ts";
+import type { Links } from "./links.ts";
+
+export interface ValuePath {
+  /** The executions that the value passed through, or should have. Those nearest to the failure come first. */
+  readonly carriers: readonly Execution[];
+  /** The executions that produced the wrong reply. Empty if we know that the mistake happened earlier. */
+  readonly repliers: readonly Execution[];
+  /** The execution in which the replying node received the value. */
+  readonly receiver?: Execution | undefined;
+  /** Whether we know that the value reached the replying node. If so, the senders are not to blame. */
+  readonly hasArrived: boolean;
+}
+
+/**
+ * Starts the path at the strongest evidence. In order, we look for code that erased the value, a failed
+ * write that was read, a proven cause, the value's arrival at the replying node, and the client's write.
+ */
+export function followValue(
+  failure: Failure,
+  executions: readonly Execution[],
+  run: Run,
+  links: Links,
+): ValuePath {
+  const { steps, subject } = failure;
+  const erasers = executions.filter(({ lines }) => lines.some(erasesValue));
+  if (erasers.length > 0) return { carriers: erasers, repliers: [], hasArrived: true };
+
+  const wrong = findWrongStep(failure);
+  const actors = wrong === undefined ? [] : findActors(wrong, executions, run);
+  const search = {
+    executions,
+    run,
+    links,
+    subject,
+    goal: wrong?.node,
+    replyState: listState(actors, "reads"),
+  };
+  const repliers = [...new Set([...actors, ...actors.flatMap((actor) => listCallees(actor, search))])];
+  const failedWriters = listFailedWriters(failure, run, links);
+  if (failedWriters.length > 0) return { carriers: failedWriters, repliers, hasArrived: false };
+  // A witness is an execution that received one of the messages that the finding cites.
+  const witnesses = executions.filter(
+    (execution) =>
+      execution.isWitness === true && !repliers.includes(execution) && mayCarry(execution, search),
+  );
+
+  const cause = steps.find(({ isGuilty }) => isGuilty);
+  if (cause !== undefined && cause !== wrong && findActors(cause, executions, run).length > 0) {
+    // A write that stopped the resending makes sense only beside the last attempt, so list that round first.
+    const hasStop = executions.some(({ lines }) => lines.some(stopsResending));
+    const attempts = hasStop ? links.listSenders(failure.lastAttempt ?? -1) : [];
+    const blamed = [...attempts.map(({ execution }) => execution), ...listBlamed(failure, executions, run)];
+    return followFromCause(cause, blamed, witnesses, search);
+  }
+  const arrival = witnesses.find(
+    (execution) => execution.node === search.goal && wasGiven(execution, search),
+  );
+  if (arrival !== undefined) {
+    // The handler may have queued the value for a worker, which took it in a later turn.
+    const turns = extendPath([arrival], search, false).filter(({ lines }) => lines.some(isInSuspectTurn));
+    return { carriers: [...new Set([...turns, arrival])], repliers, receiver: arrival, hasArrived: true };
+  }
+  return followFromWrite(witnesses, repliers, search);
+}
+
+function followFromCause(
+  cause: StoryStep,
+  blamed: readonly Execution[],
+  witnesses: readonly Execution[],
+  search: Search,
+): ValuePath {
+  // If a lost message contained the value, the sender must have received the value correctly. So omit the
+  // executions that received it.
+  const receivers = witnesses.filter(({ node }) => node === cause.node && cause.role !== "lost");
+  const others = extendPath([...blamed, ...receivers], search, cause.to !== search.goal);
+  return { carriers: [...new Set([...blamed, ...others])], repliers: [], hasArrived: false };
+}
+
+function followFromWrite(
+  witnesses: readonly Execution[],
+  repliers: readonly Execution[],
+  search: Search,
+): ValuePath {
+  const { executions, links, subject, goal } = search;
+  const earlier = executions.filter((execution) => precedes(execution, repliers));
+  const write = findWrite(witnesses, search) ?? findWrite(earlier, search);
+  const senders = witnesses.flatMap(({ message }) => links.listSenders(message ?? -1));
+  const inStory = [...senders.map(({ execution }) => execution), ...witnesses].reverse();
+  // A merge that lowered a count precedes the story's merges, which often changed nothing, and so replaces them.
+  const lowering = executions.filter(({ lines }) => lines.some(lowersCount));
+  const path = extendPath([...(write === undefined ? [] : [write]), ...lowering, ...inStory], search, true);
+  const carriers = path.filter((carrier) => !repliers.includes(carrier));
+  if (subject.key === undefined || write?.isWitness !== true)
+    return { carriers, repliers, hasArrived: false };
+  const receivers = carriers.filter((carrier) => carrier.node === goal && !precedes(carrier, [write]));
+  return {
+    carriers,
+    repliers,
+    receiver: receivers.length === 1 ? receivers[0] : undefined,
+    hasArrived: false,
+  };
+}
+
+function precedes(execution: Execution, others: readonly Execution[]): boolean {
+  return others.every((other) => getStart(execution) < getStart(other));
+}
+
+/** Returns the latest handler of a client write to the failing key or value. */
+function findWrite(candidates: readonly Execution[], search: Search): Execution | undefined {
+  const writes = [...search.run.operationEvents.values()].filter(({ op }) => !isReadOnly(op));
+  const requests = new Set(writes.map(({ request }) => request));
+  return candidates.findLast(
+    (execution) => requests.has(execution.message ?? -1) && mayCarry(execution, search),
+  );
+}
+
+/** Whether the execution received the value. Stricter than `mayCarry`, which can match a number by chance. */
+function wasGiven({ message, lines, wasGivenValue }: Execution, { subject, run }: Search): boolean {
+  if (subject.value === undefined) return false;
+  const isFromClient = isClient(run.messages.get(message ?? -1)?.src ?? "");
+  return wasGivenValue === true || subject.wasRead === true || isFromClient || lines.some(keepsValue);
+}

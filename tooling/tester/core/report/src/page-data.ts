@@ -1,0 +1,104 @@
+/** Everything that the page needs besides the trace. It is embedded as JSON, so it must be plain data. */
+
+import type { Validity } from "@gossip-glomers/checkers";
+import type { Finding } from "@gossip-glomers/diagnostics";
+import type { Nanoseconds, RunCode } from "@gossip-glomers/trace";
+
+export type PageData = {
+  readonly workload: string;
+  readonly nodes: readonly string[];
+  /** For example "broadcast on 5 nodes, 10 s at 10 operations/s, with partitions". */
+  readonly settings: string;
+  /** Null for a Maelstrom run, which has no seed. */
+  readonly seed: number | null;
+  readonly valid: Validity;
+  /** Set if a part of a challenge did not pass because of this run. */
+  readonly part?: PartVerdict;
+  /** Set if the way in which we ran the nodes may have caused the failure. */
+  readonly caveat?: string;
+  /** The headline to show if the run is valid, or has no finding. */
+  readonly success: Headline;
+  /** Set if the history has no times, so that the page shows none. */
+  readonly isUntimed?: true;
+  /** The most important finding comes first. */
+  readonly findings: readonly Finding[];
+  readonly partitions: readonly Partition[];
+  readonly kills: readonly Kill[];
+  readonly metrics: Metrics;
+  /** The nodes' stderr, for runs whose trace does not contain it. Null if it was not stored at all. */
+  readonly logs: readonly NodeLog[] | null;
+  /** The command that replays the run, or null if it is unknown. */
+  readonly replay: CommandHint | null;
+  /** The command that runs the faulty node under a debugger, or null if there is none. */
+  readonly debug: CommandHint | null;
+  /** The program's source and executed lines. Only available for a whole program run in virtual time. */
+  readonly code?: RunCode;
+  /** A smaller run that reproduces the first finding. */
+  readonly shrunk?: ShrunkPage;
+};
+
+export type PartVerdict = {
+  /**
+   * For example "Challenge 3c failed". Shown instead of the run's verdict, because a valid run can still fail
+   * a challenge.
+   */
+  readonly label: string;
+  /**
+   * Whether the first finding explains why the part failed. If not, the findings are only warnings, and
+   * `success` holds the reason.
+   */
+  readonly leadsWithFinding: boolean;
+};
+
+export type ShrunkPage = {
+  /** For example "Shrunk run (a simpler reproduction) on 2 nodes". */
+  readonly caption: string;
+  readonly data: PageData;
+  readonly trace: string;
+};
+
+/** The page's heading, and a sentence or two below it. */
+export type Headline = { readonly headline: string; readonly because: string };
+
+export type NodeLog = {
+  readonly node: string;
+  /** The whole log, or the end of a very long one. */
+  readonly lines: readonly string[];
+  /** The length of the whole log. */
+  readonly totalLines: number;
+};
+
+/** A command to copy, and a sentence on what it does. */
+export type CommandHint = { readonly command: string; readonly note: string };
+
+export type Partition = {
+  readonly from: Nanoseconds;
+  readonly to: Nanoseconds;
+  /**
+   * The groups that the partition isolated from each other. Empty if some links still worked in one
+   * direction.
+   */
+  readonly sides: readonly (readonly string[])[];
+  /** The nodes whose lanes are hatched while the partition lasts. */
+  readonly cutOff: readonly string[];
+};
+
+/** A node lost its memory: the nemesis killed it, or it exited. */
+export type Kill = {
+  readonly node: string;
+  readonly at: Nanoseconds;
+};
+
+export type Metrics = {
+  /** The challenge whose limits are shown, such as `3d`. */
+  readonly challenge: string | null;
+  readonly rows: readonly Metric[];
+};
+
+export type Metric = {
+  readonly label: string;
+  /** The formatted value, such as "303 ms". */
+  readonly text: string;
+  /** The challenge's limit, and the value as a fraction of it. */
+  readonly limit?: { readonly text: string; readonly fraction: number };
+};

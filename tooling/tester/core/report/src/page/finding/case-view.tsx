@@ -1,0 +1,215 @@
+/** Shows one case of a finding: its diagram, the details of the active step, and links to other cases. */
+
+import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/trace";
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { PageData } from "../../page-data.ts";
+import { StepDetails } from "../details.tsx";
+import { clamp } from "../geometry.ts";
+import { LinearizationView } from "../linearization/linearization-view.tsx";
+import type { Span } from "../timeline/span.ts";
+import { useWidth } from "../use-width.ts";
+import type { Case } from "./cases.ts";
+import { SourceView, StepExecutions, useListing } from "./code-view.tsx";
+import { IndentedLine, measureIndent } from "./indented-line.tsx";
+import { SequenceDiagram } from "./sequence-diagram.tsx";
+import { useArrowKeys } from "./use-arrow-keys.ts";
+import { type Stepper, useStepper } from "./use-stepper.ts";
+
+/** Limits the "Also found" links. All findings are listed at the end of the page. */
+const MAX_LINKED_FINDINGS = 4;
+
+interface Props {
+  readonly shownCase: Case;
+  /** Says which nodes and messages the diagram leaves out. */
+  readonly omissions: string | null;
+  readonly data: PageData;
+  readonly run: Run | null;
+  readonly onShowCase: (finding: number, index?: number) => void;
+  /** Shows a span in the timeline. Undefined if the page has no timeline of this run. */
+  readonly onShowSpan: ((span: Span) => void) | undefined;
+  readonly onStepHover: ((step: StoryStep | null) => void) | undefined;
+  readonly onStepSelect: (step: StoryStep | null) => void;
+}
+
+export function CaseView(props: Props): JSX.Element {
+  const { shownCase, omissions, data, run, onShowCase, onShowSpan, onStepHover, onStepSelect } = props;
+  const { steps } = shownCase;
+  const keyIndex = findKeyStep(steps);
+  const [ref, width] = useWidth();
+  const [selectedIndex, setSelectedIndex] = useState(keyIndex);
+  const [hoveredIndex, setHoveredIndex] = useState<number | null>(null);
+  const stepper = useStepper(steps);
+  const { revealedCount } = stepper;
+  useEffect(() => {
+    setSelectedIndex(revealedCount === null ? keyIndex : revealedCount - 1);
+    setHoveredIndex(null);
+  }, [revealedCount, keyIndex]);
+  useEffect(
+    () => onStepHover?.(hoveredIndex === null ? null : (steps[hoveredIndex] ?? null)),
+    [hoveredIndex],
+  );
+  const hasStep = (delta: number): boolean =>
+    revealedCount !== null || steps[selectedIndex + delta] !== undefined;
+  useArrowKeys(ref, hasStep, (delta) => {
+    setHoveredIndex(null);
+    if (revealedCount !== null) stepper.advance(delta);
+    else setSelectedIndex((index) => clamp(index + delta, 0, steps.length - 1));
+  });
+
+  // Clamp the index, which may be left over from a case with more steps.
+  const activeIndex = Math.min(hoveredIndex ?? selectedIndex, steps.length - 1);
+  const activeStep = steps[activeIndex];
+  const activeLine = activeStep?.source ?? activeStep?.visit;
+  // The code listing is long, so it changes on click rather than on hover.
+  const selectedStep = steps[Math.min(selectedIndex, steps.length - 1)];
+  useEffect(() => onStepSelect(selectedStep ?? null), [selectedStep]);
+  // A finding's quotes and its linearization belong to its first case.
+  const finding = shownCase.index === 0 ? data.findings[shownCase.finding] : undefined;
+  const linearization = finding?.linearization;
+  const quotes = finding === undefined ? [] : listQuotes(finding);
+  const { code } = data;
+  const listing = useListing(shownCase.finding === 0 ? finding : undefined, code, run);
+  // The listing explains the step that the case opens on. Any other step shows its own code.
+  const shownListing = selectedIndex === keyIndex ? listing : null;
+  const isActiveStepListed = activeStep === selectedStep && (shownListing?.passages.length ?? 0) > 0;
+  const hasDiagram = width > 0 && activeStep !== undefined;
+  // Put the controls directly under the diagram, because the code beside it can be much taller.
+  const hasFooterInColumn = hasDiagram && code !== undefined;
+  const footer = (
+    <>
+      <div class="after">
+        {steps.length > 1 && <StepperControls stepper={stepper} stepCount={steps.length} />}
+        {omissions !== null && <span>{omissions}</span>}
+        <CaseLinks shownCase={shownCase} findings={data.findings} onShowCase={onShowCase} />
+        <FindingLinks shownCase={shownCase} findings={data.findings} onShowCase={onShowCase} />
+      </div>
+      {quotes.length > 0 && <Quotes quotes={quotes} />}
+    </>
+  );
+  return (
+    <div class="case" ref={ref}>
+      {linearization !== undefined && (
+        <LinearizationView key={shownCase.finding} linearization={linearization} />
+      )}
+      {hasDiagram && (
+        <div class="telling">
+          <div class="diagram">
+            <SequenceDiagram
+              steps={steps}
+              data={data}
+              availableWidth={width}
+              activeIndex={activeIndex}
+              selectedIndex={Math.min(selectedIndex, steps.length - 1)}
+              revealedCount={revealedCount ?? steps.length}
+              onHover={setHoveredIndex}
+              onSelect={setSelectedIndex}
+              onShowSpan={onShowSpan}
+            />
+            {hasFooterInColumn && footer}
+          </div>
+          <div class="beside">
+            {code !== undefined && selectedStep !== undefined && (
+              <StepExecutions step={selectedStep} listing={shownListing} code={code} run={run} />
+            )}
+            {/* Announce details to screen readers when the user changes steps, but not when a case opens. */}
+            <div aria-live={activeIndex === keyIndex ? "off" : "polite"}>
+              {!data.isUntimed && <StepDetails step={activeStep} run={run} />}
+              {code !== undefined && activeLine !== undefined && !isActiveStepListed && (
+                <SourceView code={code} source={activeLine} />
+              )}
+            </div>
+          </div>
+        </div>
+      )}
+      {!hasFooterInColumn && footer}
+    </div>
+  );
+}
+
+/** Preserves indentation, because a quote may be a stack trace with source lines. */
+function Quotes({ quotes }: { readonly quotes: readonly string[] }) {
+  const lines = quotes.flatMap((quote) => quote.split("\n"));
+  return (
+    <pre class="quotes">
+      {lines.map((line, index) => (
+        <IndentedLine key={index} indent={measureIndent(line)}>
+          {`${line.trimStart()}\n`}
+        </IndentedLine>
+      ))}
+    </pre>
+  );
+}
+
+/** Leaves out the model's possible states, which the linearization shows as a table. */
+function listQuotes({ story }: Finding): readonly string[] {
+  const { quotes = [], phrases } = story;
+  return quotes.filter((_, index) => phrases.quotes?.[index]?.repeats !== "linearization");
+}
+
+/** Returns the index of the step to select first: the root cause, else the wrong reply, else the first. */
+function findKeyStep(steps: readonly StoryStep[]): number {
+  const rootCause = steps.findIndex(({ isGuilty }) => isGuilty);
+  if (rootCause >= 0) return rootCause;
+  const wrongReply = steps.findIndex(({ isWrong }) => isWrong);
+  return Math.max(wrongReply, 0);
+}
+
+function StepperControls({ stepper, stepCount }: { readonly stepper: Stepper; readonly stepCount: number }) {
+  const { revealedCount, advance } = stepper;
+  return (
+    <>
+      <button type="button" class="button" aria-pressed={revealedCount !== null} onClick={() => advance(1)}>
+        Step by step
+      </button>
+      {revealedCount !== null && (
+        <span>
+          {revealedCount} of {stepCount}
+        </span>
+      )}
+    </>
+  );
+}
+
+interface LinksProps extends Pick<Props, "shownCase" | "onShowCase"> {
+  readonly findings: readonly Finding[];
+}
+
+function CaseLinks({ shownCase: { finding, index, hasNext }, findings, onShowCase }: LinksProps) {
+  const count = findings[finding]?.story.count ?? 1;
+  return (
+    <>
+      {count > 1 && (
+        <span>
+          Case {index + 1} of {count}
+        </span>
+      )}
+      {hasNext && (
+        <button type="button" class="link" onClick={() => onShowCase(finding, index + 1)}>
+          Next case
+        </button>
+      )}
+      {index > 0 && (
+        <button type="button" class="link" onClick={() => onShowCase(finding)}>
+          Back to the first case
+        </button>
+      )}
+    </>
+  );
+}
+
+function FindingLinks({ shownCase, findings, onShowCase }: LinksProps) {
+  const others = [...findings.entries()].filter(([index]) => index !== shownCase.finding);
+  if (others.length === 0) return null;
+  return (
+    <span>
+      Also found:{" "}
+      {others.slice(0, MAX_LINKED_FINDINGS).map(([index, { story }]) => (
+        <button type="button" class="link" key={index} onClick={() => onShowCase(index)}>
+          {story.headline}
+        </button>
+      ))}
+    </span>
+  );
+}

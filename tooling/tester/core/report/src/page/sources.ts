@@ -1,0 +1,38 @@
+/**
+ * Gives each message one source line, wherever the page cites it. If a handler returns its reply, the trace
+ * can only guess the line, and the recording knows better (`cite-lines.ts`).
+ */
+import type { Run, RunCode, SourceLocation } from "@gossip-glomers/trace";
+import { type Context, createContext } from "preact";
+import { formatSource } from "../format.ts";
+
+/** Takes the line that the trace or a story cites for a message. Returns undefined if it is uncertain. */
+export type SourceCorrector = (
+  message: number,
+  cited: SourceLocation | undefined,
+) => SourceLocation | undefined;
+
+const keepSource: SourceCorrector = (_, cited) => cited;
+
+/** Each run on the page provides its own, because a shrunk run reuses message ids. */
+export const Sources: Context<SourceCorrector> = createContext(keepSource);
+
+export function createSourceCorrector(run: Run | null, code: RunCode | undefined): SourceCorrector {
+  if (run === null || code === undefined) return keepSource;
+  const recorded = new Map<number, SourceLocation>();
+  const guesses = new Set<string>();
+  for (const { node, lines } of code.executions) {
+    for (const { file, line, messages } of lines.filter(({ returnsReply }) => returnsReply)) {
+      // A line also lists the messages that it received.
+      for (const id of messages.filter((each) => run.messages.get(each)?.src === node)) {
+        recorded.set(id, { file, line });
+        const guess = run.messages.get(id)?.source;
+        if (guess !== undefined) guesses.add(formatSource(guess));
+      }
+    }
+  }
+  return (message, cited) => {
+    const isGuess = cited !== undefined && guesses.has(formatSource(cited));
+    return recorded.get(message) ?? (isGuess ? undefined : cited);
+  };
+}

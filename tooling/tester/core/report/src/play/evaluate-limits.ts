@@ -1,0 +1,93 @@
+/** Compares a run with the official limits of its challenge. */
+
+import { explainLatency, explainMessageCost, type RenderOptions, render } from "@gossip-glomers/diagnostics";
+import {
+  formatMetric,
+  isWithinBound,
+  type MetricName,
+  type Metrics,
+  type Requirement,
+  type RunResult,
+  readReportedMetrics,
+  splitShellWords,
+} from "@gossip-glomers/engine";
+import type { Run } from "@gossip-glomers/trace";
+import { getOfficialLimits, LIMIT_WORDING } from "./limits.ts";
+import type { LimitResult } from "./response.ts";
+
+interface LimitContext {
+  /** The challenge whose limits apply, such as `3d`. */
+  readonly challengeId: string | null;
+  /** The run's arguments of `glomers test`. */
+  readonly options: string;
+  readonly wording?: RenderOptions;
+  /** Measures an earlier step's solution. Without it, limits that are relative to that step are skipped. */
+  readonly measureBaseline?: (metric: MetricName) => Promise<number | undefined>;
+}
+
+export async function evaluateLimits(
+  context: LimitContext,
+  result: RunResult,
+): Promise<readonly LimitResult[]> {
+  const metrics: Metrics = readReportedMetrics(result.results);
+  // Skip invalid runs, because a lost value has no latency. Skip runs with scripted faults (`--at`), because
+  // the limits are meant for a network without partitions.
+  const limitsApply = result.valid === true && !splitShellWords(context.options).includes("--at");
+  const limits: LimitResult[] = [];
+  for (const requirement of getOfficialLimits(context.challengeId)) {
+    const metric = requirement.measure;
+    const bound = "than" in requirement ? requirement.than : await context.measureBaseline?.(metric);
+    const value = metrics.get(metric);
+    const wording = LIMIT_WORDING[metric];
+    if (value == null || bound === undefined || wording === undefined) continue;
+
+    const digits = chooseDigits(metric, value, bound);
+    const boundText = formatMetric(metric, bound, digits);
+    const valueText = formatMetric(metric, value, digits);
+    const isViolated = limitsApply && !isWithinBound(requirement, value, bound);
+    const rule = describeRule(requirement, boundText, value === bound);
+    limits.push({
+      metric,
+      text: wording.describeLimit(boundText),
+      value: limitsApply ? valueText : null,
+      violation: isViolated ? `${wording.describeValue(valueText)}; ${rule}.` : null,
+      cause: isViolated ? explainViolation(metric, result, context) : "",
+    });
+  }
+  return limits;
+}
+
+/**
+ * Returns the same number of significant digits as the run's summary uses. Adds digits if rounding would make
+ * `value` and `bound` look equal.
+ */
+function chooseDigits(metric: MetricName, value: number, bound: number): number {
+  const digits = metric === "msgs/op" ? 3 : 4;
+  const lookEqual = formatMetric(metric, value, digits) === formatMetric(metric, bound, digits);
+  return lookEqual && value !== bound ? 9 : digits;
+}
+
+function describeRule(requirement: Requirement, boundText: string, isTie: boolean): string {
+  const bound = "than" in requirement ? boundText : `the ${boundText} of step ${requirement.lessThanPart}`;
+  // A tie fails, but "30; the limit is 30" would sound like a pass.
+  return isTie ? `you need less than ${bound}` : `the limit is ${bound}`;
+}
+
+/** Only broadcast runs can be analysed, by following their values from node to node. */
+function explainViolation(metric: MetricName, { run, header }: RunResult, { wording }: LimitContext): string {
+  if (header.workload !== "broadcast") return "";
+  if (metric === "median latency") return render(explainLatency(run, header.nodes, "typical"), wording);
+  if (metric === "max latency") return render(explainLatency(run, header.nodes, "slowest"), wording);
+  const cost = explainMessageCost(run, header.nodes);
+  return cost.length === 0 ? "" : `${describeBroadcastShare(run)} ${render(cost, wording)}`;
+}
+
+/**
+ * Says how many operations were broadcasts. The rest are reads, which cost no messages. This explains to the
+ * user why the cost per value differs from the cost per operation.
+ */
+function describeBroadcastShare({ history }: Run): string {
+  const requests = history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
+  const broadcasts = requests.filter(({ f }) => f === "broadcast");
+  return `${broadcasts.length} of the ${requests.length} operations added a value.`;
+}

@@ -1,0 +1,66 @@
+import type { DatumRecord } from "@gossip-glomers/trace";
+import { expect, test } from "vitest";
+import { countDeclaredErrors, describeOperations, describeSuccess } from "./run-summary.ts";
+
+/** Results with five `ok` operations. */
+function createResults({ valid, crashes }: { valid: boolean; crashes: number }): DatumRecord {
+  return {
+    "valid?": valid,
+    stats: {
+      count: 5 + crashes,
+      "ok-count": 5,
+      "fail-count": 0,
+      "info-count": crashes,
+      "by-f": { crash: { "info-count": crashes } },
+    },
+  };
+}
+
+test("does not say that the operations of an invalid run succeeded", () => {
+  expect(describeOperations(createResults({ valid: false, crashes: 0 }))).toBe(
+    "all 5 operations returned ok",
+  );
+});
+
+test("does not count declared errors against the operations that succeeded", () => {
+  const results = {
+    "valid?": true,
+    stats: { count: 102, "ok-count": 60, "fail-count": 40, "info-count": 2 },
+    availability: { "ok-fraction": 0.9019608 },
+  };
+  expect(countDeclaredErrors(results)).toBe(32);
+  expect(describeOperations(results)).toBe("60 of 102 operations returned ok");
+});
+
+test("does not count the planned crashes of clients as operations", () => {
+  expect(describeOperations(createResults({ valid: true, crashes: 2 }))).toBe("all 5 operations succeeded");
+  expect(describeOperations(createResults({ valid: false, crashes: 1 }))).toBe(
+    "all 5 operations returned ok",
+  );
+});
+
+test.each([
+  [1, "1 message"],
+  [1.001, "1 message"],
+  [0.5, "0.5 messages"],
+  [12.34, "12.3 messages"],
+])("a cost of %d per operation reads as %s", (messagesPerOp, expected) => {
+  const results = {
+    ...createResults({ valid: true, crashes: 0 }),
+    net: { servers: { "msgs-per-op": messagesPerOp } },
+  };
+  const { because } = describeSuccess({ workload: "echo", nodeCount: 2, partitionCount: 0 }, results);
+  expect(because).toBe(`5 operations, at ${expected} between nodes per operation.`);
+});
+
+test("a log without times has no poll lag", () => {
+  const results = createResults({ valid: true, crashes: 0 });
+  const { because } = describeSuccess({ workload: "kafka", nodeCount: 0, partitionCount: 0 }, results);
+  expect(because).toBe("5 operations.");
+});
+
+test("the headline of a valid broadcast counts its nodes and partitions", () => {
+  const results = createResults({ valid: true, crashes: 0 });
+  const { headline } = describeSuccess({ workload: "broadcast", nodeCount: 5, partitionCount: 1 }, results);
+  expect(headline).toBe("Every value reached all 5 nodes, despite a partition.");
+});

@@ -1,0 +1,194 @@
+/** One-sentence summaries of a run: its settings, its operations, and what a valid run achieved. */
+import type { JudgedRun } from "@gossip-glomers/engine/data";
+import { lookupNumber, type Path, type TestOptions } from "@gossip-glomers/engine/data";
+import type { DatumRecord, Operation, TraceHeader } from "@gossip-glomers/trace";
+import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, pluralize } from "../format.ts";
+import type { Headline } from "../page-data.ts";
+
+/** How exactly a seed replays a run, by the run's clock. */
+export const REPLAY_NOTES = {
+  virtual: "The same seed gives the same run, byte for byte.",
+  wall: "The same seed repeats operations and faults, but timing may lead to another failure.",
+};
+
+const FAULT_LABELS: { readonly [fault in TestOptions["nemesis" | "faults"][number]]: string } = {
+  partition: "partitions",
+  pause: "pauses",
+  kill: "kills",
+  "one-way": "one-way partitions",
+  "power-loss": "power losses",
+  clock: "skewed clocks",
+  straggle: "stragglers",
+};
+
+/** Allows lookup by any string, because a run stored by another version may name an unknown fault. */
+const LABEL_BY_NAME: ReadonlyMap<string, string> = new Map(Object.entries(FAULT_LABELS));
+
+/** `broadcast on 5 nodes, 10 s at 10 operations/s, latency 20 ms, with partitions` */
+export function describeSettings({ workload, nodes, options }: TraceHeader): string {
+  const { "time-limit": seconds, rate, latency, loss } = options;
+  // A bare history names no nodes.
+  const parts = [nodes.length === 0 ? workload : `${workload} on ${pluralize(nodes.length, "node")}`];
+  if (seconds !== undefined) {
+    parts.push(rate === undefined ? `${seconds} s` : `${seconds} s at ${rate} operations/s`);
+  }
+  if (typeof latency === "number" && latency > 0) parts.push(`latency ${latency} ms`);
+  if (typeof loss === "number" && loss > 0) parts.push(`${loss * 100} % message loss`);
+  const faults = [...readNames(options.nemesis), ...readNames(options.faults)];
+  if (faults.length > 0)
+    parts.push(`with ${faults.map((name) => LABEL_BY_NAME.get(name) ?? name).join(", ")}`);
+  return parts.join(", ");
+}
+
+function readNames(option: unknown): readonly string[] {
+  return Array.isArray(option) ? option.map(String) : [];
+}
+
+export interface OperationCounts {
+  readonly total: number;
+  readonly ok: number;
+  readonly fail: number;
+  readonly info: number;
+  /** The kafka workload crashes clients on purpose. Maelstrom counts these as operations; we do not. */
+  readonly clientCrashes: number;
+}
+
+export function countOperations(results: DatumRecord): OperationCounts {
+  const readCount = (...path: string[]): number => lookupNumber(results, ["stats", ...path]) ?? 0;
+  const clientCrashes = readCount("by-f", "crash", "info-count");
+  return {
+    total: readCount("count") - clientCrashes,
+    ok: readCount("ok-count"),
+    fail: readCount("fail-count"),
+    info: readCount("info-count") - clientCrashes,
+    clientCrashes,
+  };
+}
+
+/** Counts the values of a broadcast or set that the final reads lack. */
+export function countLostValues(results: DatumRecord): number {
+  return lookupNumber(results, ["workload", "lost-count"]) ?? 0;
+}
+
+/**
+ * Counts the operations that failed with a declared error. The model verified these errors, so they do not
+ * reduce availability.
+ */
+export function countDeclaredErrors(results: DatumRecord): number {
+  const { total, ok } = countOperations(results);
+  const availableFraction = lookupNumber(results, ["availability", "ok-fraction"]) ?? 0;
+  return Math.max(0, Math.round(availableFraction * total) - ok);
+}
+
+/**
+ * `all 50 operations succeeded`
+ *
+ * @param history - may have operations that never completed, which the results do not count
+ */
+export function describeOperations(results: DatumRecord, history: readonly Operation[] = []): string {
+  const { total: completed, ok } = countOperations(results);
+  const total = Math.max(completed, countInvocations(history));
+  if (total === 0) return "no operation of this workload was found";
+  // Avoid the word "succeeded" in two cases. In an invalid run, some `ok` replies were wrong. In a run with
+  // declared errors, some error replies were correct.
+  const isMisleading = (results["valid?"] === false && ok > 0) || countDeclaredErrors(results) > 0;
+  const verb = isMisleading ? "returned ok" : "succeeded";
+  if (total === 1 && ok === 1) return `the only operation ${verb}`;
+  const share = ok === total ? "all" : `${ok} of`;
+  return `${share} ${pluralize(total, "operation")} ${verb}`;
+}
+
+function countInvocations(history: readonly Operation[]): number {
+  let count = 0;
+  for (const op of history) {
+    if (op.type === "invoke" && op.process !== "nemesis" && op.f !== "crash") count++;
+  }
+  return count;
+}
+
+interface RunShape {
+  readonly workload: string;
+  /** 0 for a bare history, which names no nodes. */
+  readonly nodeCount: number;
+  readonly partitionCount: number;
+}
+
+/** Summarizes a valid run: which guarantee held, and at what cost in messages. */
+export function describeSuccess(shape: RunShape, results: DatumRecord): Headline {
+  const { headline, because } = describeGuarantee(shape, results);
+  const { info } = countOperations(results);
+  if (info === 0) return { headline, because };
+  return { headline, because: `${because} ${pluralize(info, "operation")} had an unknown outcome.` };
+}
+
+function describeGuarantee(shape: RunShape, results: DatumRecord): Headline {
+  const { workload, nodeCount, partitionCount } = shape;
+  const readNumber = (...path: Path): number => lookupNumber(results, path) ?? 0;
+  const partitions = describePartitions(partitionCount);
+  const cost = describeMessageCost(nodeCount, results);
+  const operations = `${groupDigits(readNumber("stats", "ok-count"))} operations`;
+  const allNodes = nodeCount === 0 ? "all nodes" : `all ${nodeCount} nodes`;
+  switch (workload) {
+    case "broadcast":
+    case "g-set":
+      return {
+        headline: `Every value reached ${nodeCount === 1 ? "the node" : allNodes}${partitions}.`,
+        because: `${groupDigits(readNumber("workload", "stable-count"))} values${cost}.`,
+      };
+    case "echo":
+      return { headline: "Every echo came back as it was sent.", because: `${operations}${cost}.` };
+    case "unique-ids": {
+      const ids = groupDigits(readNumber("workload", "acknowledged-count"));
+      return {
+        headline: `All ${ids} IDs are unique${partitions}.`,
+        because: `They came from ${pluralize(nodeCount, "node")}${cost}.`,
+      };
+    }
+    case "g-counter":
+    case "pn-counter":
+      return {
+        headline: `No add was lost${partitions}.`,
+        because: `In the end ${allNodes} had the same total${cost}.`,
+      };
+    case "kafka": {
+      // A history without times has no lag.
+      const lag = lookupNumber(results, ["workload", "worst-realtime-lag", "lag"]);
+      const maximum = lag === undefined ? "" : ` The maximum poll lag was ${formatMs(lag * MS_PER_SECOND)}.`;
+      return {
+        headline: `No log lost a message${partitions}.`,
+        because: `${operations}${cost}.${maximum}`,
+      };
+    }
+    case "lin-kv":
+      return {
+        headline: `Every read saw the last write${partitions}.`,
+        because: `${operations} are linearizable${cost}.`,
+      };
+    default:
+      return {
+        headline: `No transaction violated the consistency model${partitions}.`,
+        because: `${operations}${cost}.`,
+      };
+  }
+}
+
+/** A clause to append to a sentence, or nothing. */
+function describePartitions(count: number): string {
+  if (count === 0) return "";
+  return count === 1 ? ", despite a partition" : `, despite ${count} partitions`;
+}
+
+/** A clause to append to a sentence. Empty for a bare history (no messages) and a single node (no peers). */
+function describeMessageCost(nodeCount: number, results: DatumRecord): string {
+  const messagesPerOp = lookupNumber(results, ["net", "servers", "msgs-per-op"]);
+  if (messagesPerOp === undefined || nodeCount === 1) return "";
+  if (messagesPerOp === 0) return ", with no messages between nodes";
+  // Round first, because 1.001 is printed as 1.
+  const rounded = Number(formatSignificant(messagesPerOp, 3));
+  return `, at ${pluralize(rounded, "message")} between nodes per operation`;
+}
+
+/** Captions a shrunk run. Omits the operation count, which final-phase retries can inflate by a hundred. */
+export function describeShrunkRun({ header }: Pick<JudgedRun, "header">): string {
+  return `Shrunk run (a simpler reproduction) on ${pluralize(header.nodes.length, "node")}`;
+}

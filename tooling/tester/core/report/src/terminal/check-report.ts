@@ -1,0 +1,380 @@
+/** Renders the output of `glomers check`: one run in full, several runs as a table, or JSON. */
+
+import type { Validity } from "@gossip-glomers/checkers";
+import {
+  describeErrorsInLogs,
+  describeOptionWarnings,
+  describeOptionWarningsInLogs,
+  type Finding,
+  type Phrase,
+  preferWholeRun,
+  render,
+} from "@gossip-glomers/diagnostics";
+import { collectRunMetrics } from "@gossip-glomers/engine/data";
+import type { CheckedRun, Difference, StoredPart } from "@gossip-glomers/engine/stored";
+import {
+  type Datum,
+  type DatumRecord,
+  type ExactJson,
+  type ExactRecord,
+  groupBy,
+  isExactList,
+  isExactRecord,
+  printEdn,
+  type RunCode,
+  wireJson,
+} from "@gossip-glomers/trace";
+import { withExecutedLines } from "../code/cite-lines.ts";
+import { pluralize, truncate } from "../format.ts";
+import { explainOverload } from "../summary/overload.ts";
+import { describeOperations } from "../summary/run-summary.ts";
+import { renderPartVerdict } from "./challenge-verdict.ts";
+import { renderCode, renderSetupCode } from "./code.ts";
+import { renderConversation } from "./conversation.ts";
+import { escapeControls } from "./escape.ts";
+import {
+  formatValidity,
+  leadsWithError,
+  renderBeneathLead,
+  renderEvidence,
+  renderLead,
+  renderOverload,
+  renderVerdict,
+} from "./findings.ts";
+import { renderInterference } from "./interference.ts";
+import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
+import { renderStderr } from "./stderr.ts";
+import { createStyle, type Palette } from "./style.ts";
+import { alignColumns, FIELD_LABEL_WIDTH, hangLines, joinParagraphs, renderField, wrapText } from "./text.ts";
+
+const MAX_DIFFERENCE_LENGTH = 80;
+const MAX_DIFFERENCES_PER_ROW = 5;
+const EMPTY_CELL = "–";
+
+export interface NamedRun {
+  /** The run's path, as the user would type it. */
+  readonly name: string;
+  readonly run: CheckedRun;
+}
+
+export interface CheckReportOptions {
+  readonly colours: boolean;
+  readonly columns?: number;
+  /** The command that runs the faulty node under a debugger. */
+  readonly debugCommand: string | null;
+  /** The code that was stored with the run. */
+  readonly code?: RunCode | null;
+  /** Set if the caller grades the run itself, using additional limits and its own CPU load measurement. */
+  readonly omitsGrade?: boolean;
+}
+
+/** Renders the verdict, the findings, and how our results compare with the stored ones. */
+export function renderCheck({ name, run: checked }: NamedRun, options: CheckReportOptions): string {
+  const style = createStyle(options.colours, options.columns);
+  const { columns, palette } = style;
+  const { valid, results, header, isBareHistory, part } = checked;
+  const violation = part?.finding ?? null;
+  const findings =
+    violation === null
+      ? preferWholeRun(checked.run, checked.findings, "full-report")
+      : [violation, ...checked.findings.filter(({ kind }) => kind !== violation.kind)];
+  const latencies = checked.latencies();
+  const summary = `${checked.config.workload} in ${name}: ${describeOperations(results, checked.run.history)}`;
+
+  // Without a header we do not know the run's settings, so it cannot be matched to a challenge.
+  const isGraded = header !== null && !checked.isAborted && options.omitsGrade !== true;
+  const measured = !isGraded ? null : { ...checked, header, machineLoad: checked.run.machineLoad };
+  const challenge = measured === null || violation !== null ? [] : renderPartVerdict(measured, palette).lines;
+  const overload = measured === null ? [] : renderOverload(explainOverload(measured, latencies), style);
+
+  const fields: string[] = [];
+  if (part !== null) fields.push(renderField("Part", describePart(part), columns));
+  if (violation !== null || leadsWithError(valid, findings))
+    fields.push(renderField("Run", `${summary}.`, columns));
+  fields.push(...renderStatistics(checked, latencies, columns));
+  fields.push(...renderAnomalyNames(results, palette));
+  const citesOperations = findings[0]?.story.steps.some(({ operation }) => operation !== undefined);
+  if (citesOperations && !isBareHistory)
+    fields.push(renderField("Numbers", explainOperationNumbers(checked), columns));
+  if (options.debugCommand !== null) fields.push(renderField("Debug", options.debugCommand));
+
+  const { code = null } = options;
+  const listing =
+    checked.status === "crashed" && checked.run.operationEvents.size === 0
+      ? renderSetupCode(code, checked.run, style)
+      : renderCode(violation ?? checked.findings[0], code, checked.run, style);
+  const verdict =
+    violation === null
+      ? renderVerdict(valid, summary, checked.findings, style)
+      : renderLead(palette.red("FAILED"), violation.story, [], style);
+
+  const quotesStderr = checked.crash?.kind === "node-exited";
+  const storedNotes = [...compareWithStored(checked, palette)];
+  if (checked.failedAnalysis.length > 0) storedNotes.push(escapeControls(render(checked.failedAnalysis)));
+  const storedLines = storedNotes.flatMap((note) => wrapText(note, columns - FIELD_LABEL_WIDTH));
+
+  const cause = renderInterference(violation ?? checked.findings[0], code, checked.run, style);
+  const logged = [...listLoggedErrors(checked), ...listOptionWarnings(checked)];
+  return joinParagraphs([
+    [...overload, verdict, ...cause, ...logged.map((sentence) => renderBeneathLead(sentence, style))],
+    ...renderEvidence(withExecutedLines(findings, code, checked.run), style, checked.isTimed, listing).map(
+      (paragraph) => [paragraph],
+    ),
+    checked.isAborted ? [] : renderConversation(checked, style),
+    fields,
+    valid === true || quotesStderr ? [] : renderStderr(checked),
+    challenge.flatMap((line) => wrapText(line, columns)),
+    isBareHistory ? [] : [hangLines("Stored", FIELD_LABEL_WIDTH, storedLines)],
+  ]);
+}
+
+/** Without this, "operation 131" seems to contradict "63 operations" in the same report. */
+function explainOperationNumbers({ historyFile, isAborted }: CheckedRun): string {
+  // An aborted run's operations are scattered among the other lines of its log.
+  const history = isAborted ? "the history in jepsen.log" : (historyFile ?? "the history");
+  return `"operation N" refers to entry N (from 0) of ${history}, which has separate entries for client requests, replies and faults.`;
+}
+
+/**
+ * Lists logged errors for finished Maelstrom runs only. For other runs, the findings already cover the logs.
+ */
+function listLoggedErrors({ valid, config, unfinished, nodeLogs, findings }: CheckedRun): readonly Phrase[] {
+  if (valid === true || !config.isForeignRun || unfinished !== null) return [];
+  return describeErrorsInLogs(nodeLogs, findings[0]);
+}
+
+function listOptionWarnings({ valid, config, nodeLogs, run }: CheckedRun): readonly Phrase[] {
+  if (valid === true) return [];
+  return config.isForeignRun ? describeOptionWarningsInLogs(nodeLogs) : describeOptionWarnings(run);
+}
+
+function describePart(part: StoredPart): string {
+  const { challenge, outcome, finding } = part;
+  const shortfalls = part.screenShortfalls ?? part.shortfalls;
+  const verdict = `Challenge ${challenge} ${outcome === "failed" ? "failed" : "was not judged"}: ${shortfalls.join("; ")}.`;
+  return escapeControls(
+    finding === null ? verdict : `${verdict} A challenge asks for more than a valid history.`,
+  );
+}
+
+function compareWithStored(checked: CheckedRun, palette: Palette): readonly string[] {
+  const { stored, comparison, unfinished } = checked;
+  if (stored !== null && checked.config.definition === null) {
+    return [
+      `${formatValidity(readValidity(stored), palette)}: not checked again, because the workload's file was not named with -w`,
+    ];
+  }
+  if (stored === null || comparison === null) {
+    if (checked.failedAnalysis.length > 0)
+      return ["no verdict: there is no results.edn, so the verdict above is ours alone"];
+    if (checked.isAborted) return ["no history file, so there is no verdict to compare"];
+    const reason =
+      unfinished?.crashed === true
+        ? "because the test crashed"
+        : "so the test was interrupted, or it crashed";
+    return [`no verdict: there is no results.edn, ${reason}`];
+  }
+  const storedValid = readValidity(stored);
+  const verdict = formatValidity(storedValid, palette);
+  const { differences, expected } = comparison;
+  if (differences.length > 0) {
+    const count = palette.red(`differs in ${pluralize(differences.length, "field")}`);
+    return [`${verdict}: ${count}`, ...differences.map(describeDifference)];
+  }
+  if (unfinished !== null) return [`${verdict}: no verdict to compare with, because ${unfinished.why}`];
+  const expectedFields = expected.map(({ field }) => field);
+  return [
+    `The run was saved as ${verdict}. Checking it again gives ${describeAgreement(checked, storedValid, expectedFields)}`,
+  ];
+}
+
+/**
+ * @param expectedFields - fields that differ for a known reason. A finding earlier in the report gives that
+ * reason.
+ */
+function describeAgreement(
+  checked: CheckedRun,
+  storedValid: Validity,
+  expectedFields: readonly string[],
+): string {
+  // Mention only the verdict, because this report's figures may differ from the stored ones. The comparison
+  // used the same rules as the stored run (Maelstrom's or ours), but this report may use the other set.
+  if (expectedFields.includes("valid?")) return "another verdict, for the reason above";
+  if (storedValid === checked.valid) return "the same verdict";
+  return `the same verdict ${nameOtherRules(checked)}`;
+}
+
+function nameOtherRules({ config }: CheckedRun): string {
+  return `${config.maelstromCompat ? "without" : "with"} --maelstrom-compat`;
+}
+
+/**
+ * Qualifies an agreement between results whose verdicts differ. The comparison uses the stored run's rules
+ * and skips known differences, so it can succeed even then. Returns null for all other runs.
+ */
+function qualifyAgreement(checked: CheckedRun): string | null {
+  const { stored, comparison, valid } = checked;
+  if (stored === null || agreesWithStored(checked) !== true || readValidity(stored) === valid) return null;
+  const isKnownDifference = comparison?.expected.some(({ field }) => field === "valid?");
+  return isKnownDifference ? "except for the verdict" : `only ${nameOtherRules(checked)}`;
+}
+
+function describeDifference({ field, ours, stored }: Difference): string {
+  const format = (datum: Datum): string => truncate(printEdn(datum), MAX_DIFFERENCE_LENGTH);
+  return escapeControls(`${field}: ours ${format(ours)}, stored ${format(stored)}`);
+}
+
+function readValidity(results: DatumRecord): Validity {
+  const valid = results["valid?"];
+  return typeof valid === "boolean" ? valid : "unknown";
+}
+
+/**
+ * Whether our results equal the stored ones, or null if there is nothing to compare. For an unfinished run,
+ * returns false if the stored results contradict the partial history, and otherwise null.
+ */
+function agreesWithStored({ comparison, unfinished }: CheckedRun): boolean | null {
+  if (comparison === null) return null;
+  if (comparison.differences.length > 0) return false;
+  return unfinished === null ? true : null;
+}
+
+/** The table's data for one run. A table may have thousands of rows, so a row must not retain its run. */
+export interface CheckRow extends Pick<CheckedRun, "isBareHistory" | "valid"> {
+  readonly cells: readonly string[];
+  readonly agrees: boolean | null;
+  /** Set if the results agree, but the row shows two different verdicts. */
+  readonly qualification: string | null;
+  readonly isUnfinished: boolean;
+}
+
+export function buildCheckRow({ name, run: checked }: NamedRun, colours: boolean): CheckRow {
+  const { palette } = createStyle(colours);
+  const { isBareHistory, valid, unfinished } = checked;
+  const cells = [
+    escapeControls(name),
+    checked.config.workload,
+    formatOwnVerdict(checked, palette),
+    formatStoredVerdict(checked, palette),
+    formatAgreement(checked, palette),
+  ];
+  return {
+    cells,
+    isBareHistory,
+    valid,
+    agrees: agreesWithStored(checked),
+    qualification: qualifyAgreement(checked),
+    isUnfinished: unfinished !== null,
+  };
+}
+
+function formatOwnVerdict({ config, valid, part }: CheckedRun, palette: Palette): string {
+  if (part?.finding) return palette.red("FAILED");
+  return config.definition === null ? EMPTY_CELL : formatValidity(valid, palette);
+}
+
+function formatStoredVerdict({ stored, crash }: CheckedRun, palette: Palette): string {
+  if (stored !== null) return formatValidity(readValidity(stored), palette);
+  return crash === null ? EMPTY_CELL : palette.red("CRASHED");
+}
+
+function formatAgreement(checked: CheckedRun, palette: Palette): string {
+  const agrees = agreesWithStored(checked);
+  if (agrees === null && checked.unfinished !== null)
+    return `${EMPTY_CELL} ${escapeControls(checked.unfinished.why)}`;
+  if (agrees === null) return EMPTY_CELL;
+  const qualification = qualifyAgreement(checked);
+  if (agrees) return qualification === null ? "yes" : palette.yellow(qualification);
+  const differences = checked.comparison?.differences.slice(0, MAX_DIFFERENCES_PER_ROW) ?? [];
+  return `${palette.red("NO")} ${differences.map(describeDifference).join("; ")}`;
+}
+
+export function renderCheckTable(rows: readonly CheckRow[], colours: boolean): string {
+  const header = ["run", "workload", "ours", "stored", "agrees"].map(createStyle(colours).palette.bold);
+  return `${alignColumns([header, ...rows.map(({ cells }) => cells)])}\n${summarizeRows(rows)}`;
+}
+
+function summarizeRows(rows: readonly CheckRow[]): string {
+  // Bare histories have no stored verdicts to agree with.
+  if (rows.every(({ isBareHistory }) => isBareHistory)) {
+    const validCount = rows.filter(({ valid }) => valid === true).length;
+    return `${validCount} of ${rows.length} histories are valid.`;
+  }
+  const compared = rows.filter(({ agrees }) => agrees !== null).length;
+  const agreeing = rows.filter(
+    ({ agrees, qualification }) => agrees === true && qualification === null,
+  ).length;
+  const unfinished = rows.filter(({ isUnfinished }) => isUnfinished).length;
+  const sentences = [`${agreeing} of ${compared} stored verdicts agree with ours.`];
+  for (const [qualification, { length }] of groupBy(rows, (row) => row.qualification)) {
+    if (qualification === null) continue;
+    sentences.push(`${pluralize(length, "run")} ${length === 1 ? "agrees" : "agree"} ${qualification}.`);
+  }
+  if (unfinished > 0) sentences.push(`${pluralize(unfinished, "run")} did not finish.`);
+  return sentences.join(" ");
+}
+
+/** Returns what `--json` prints for one run. Users depend on these fields. */
+export function checkToJson(checked: CheckedRun): ExactRecord {
+  const { verdicts, workload } = checked.results;
+  const omitInventedTimes = (json: ExactJson): ExactJson => (checked.isTimed ? json : omitTimes(json));
+  return {
+    valid: checked.valid,
+    ...(verdicts === undefined ? {} : { verdicts: wireJson(verdicts) }),
+    workload: omitInventedTimes(wireJson(workload ?? null)),
+    measures: Object.fromEntries(collectRunMetrics(checked)),
+    findings: checked.findings.map(findingToJson).map(omitInventedTimes),
+    agrees: agreesWithStored(checked),
+    differences: (checked.comparison?.differences ?? []).map(({ field, ours, stored }) => ({
+      field,
+      ours: wireJson(ours),
+      stored: wireJson(stored),
+    })),
+    ...(checked.part !== null && { row: partToJson(checked.part) }),
+  };
+}
+
+/** Returns the entry of `--json` for a run that could not be checked. It has the fields of any other entry. */
+export function checkErrorToJson(error: string): ExactRecord {
+  return {
+    valid: "unknown",
+    error,
+    workload: null,
+    measures: {},
+    findings: [],
+    agrees: null,
+    differences: [],
+  };
+}
+
+function partToJson({ challenge, run, outcome, shortfalls, finding }: StoredPart): ExactJson {
+  return { challenge, run, outcome, shortfalls, finding: finding === null ? null : findingToJson(finding) };
+}
+
+/**
+ * Removes `at` from findings and steps, and `time` from operations. Leaves `value` alone, as it is user data.
+ */
+function omitTimes(json: ExactJson): ExactJson {
+  if (isExactList(json)) return json.map(omitTimes);
+  if (!isExactRecord(json)) return json;
+  const fields = Object.entries(json).filter(([name]) => name !== "at" && name !== "time");
+  return Object.fromEntries(
+    fields.map(([name, field = null]) => [name, name === "value" ? field : omitTimes(field)]),
+  );
+}
+
+/** Drops the fields that only triage and shrinking use, and puts the references to the trace last. */
+function findingToJson(finding: Finding): ExactJson {
+  const {
+    at,
+    node,
+    operations,
+    messages,
+    details,
+    traits: _traits,
+    signature: _signature,
+    ...rest
+  } = finding;
+  // Findings are plain JSON. The round trip drops the fields that are undefined.
+  return JSON.parse(JSON.stringify({ ...rest, at, node, operations, messages, details }));
+}

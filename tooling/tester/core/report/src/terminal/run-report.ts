@@ -1,0 +1,300 @@
+/**
+ * Renders the report of a run that has just ended: the verdict, its evidence, statistics, and what to
+ * do next. A failure has a brief form, too, which fits on one screen.
+ *
+ * Scripts look for Maelstrom's closing line (MAELSTROM.md 1.2), so the report ends with that line whenever it
+ * is accurate.
+ */
+
+import { abridgeFindings, describeUnforwardedError, preferWholeRun } from "@gossip-glomers/diagnostics";
+import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
+import { wasStartCrowded } from "@gossip-glomers/engine/data";
+import { summarizeLatencies } from "@gossip-glomers/engine/stored";
+import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/trace";
+import { withExecutedLines } from "../code/cite-lines.ts";
+import { formatSeconds, pluralize } from "../format.ts";
+import { explainOverload, explainSlowStart } from "../summary/overload.ts";
+import { describeOperations, REPLAY_NOTES } from "../summary/run-summary.ts";
+import { renderPartVerdict } from "./challenge-verdict.ts";
+import { renderCode, renderSetupCode } from "./code.ts";
+import { renderConversation } from "./conversation.ts";
+import { escapeControls } from "./escape.ts";
+import {
+  leadsWithError,
+  renderBeneathLead,
+  renderEvidence,
+  renderLead,
+  renderOverload,
+  renderVerdict,
+  renderWarning,
+} from "./findings.ts";
+import { renderInterference } from "./interference.ts";
+import { renderScreen, renderScreenReminder, type ShrunkRun } from "./screen.ts";
+import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
+import { createStyle, DEFAULT_COLUMNS, type Palette, type Style } from "./style.ts";
+import { countRows, joinParagraphs, renderCommand, renderField, wrapText } from "./text.ts";
+
+export interface RunReportOptions {
+  /** The run's folder, as the user would type it. */
+  readonly store: string;
+  readonly colours: boolean;
+  readonly columns?: number;
+  /** The height of the terminal, if the report goes to one. */
+  readonly rows?: number | undefined;
+  /** The width at which commands are wrapped. Without it, each stays on one line. */
+  readonly commandColumns?: number;
+  /** The URL of the run's HTML report. Many terminals open it on a click. */
+  readonly page?: string | null;
+  /** The folder with the nodes' logs, if the report is to name it. */
+  readonly logs?: string | undefined;
+  /** Replaces the label "Again", for callers that print their own "Again" command. */
+  readonly againLabel?: string | undefined;
+  /** The command that runs the faulty node under a debugger. */
+  readonly debugCommand?: string | null;
+  /** The recorded code for the findings. Available only when a whole program ran in virtual time. */
+  readonly code?: RunCode | null;
+  /** A one-line hint on when to use real time, or on how to run the program in virtual time. */
+  readonly timeNote?: string | null;
+}
+
+export function renderRunReport(judged: RunResult, options: RunReportOptions): string {
+  const style = createStyle(options.colours, options.columns);
+  const { columns, palette } = style;
+  const challenge = renderPartVerdict(judged, palette);
+  const ending =
+    judged.interrupted === null ? challenge.lines.flatMap((line) => wrapText(line, columns)) : [];
+  // After a missed limit, "Everything looks good!" would be wrong. End with the reason for the miss instead.
+  if (!challenge.missedLimit) ending.push(renderClosingLine(judged, palette));
+  const finding = hasBriefReport(judged) ? judged.findings[0] : undefined;
+  const reminder = finding
+    ? renderScreenReminder(judged, { finding, code: options.code ?? null }, style)
+    : [];
+  return addEnding(renderRunDetails(judged, options), reminder, ending, judged, options);
+}
+
+/**
+ * Appends the closing lines. Repeats a failure's headline and cause if they would have scrolled off screen.
+ *
+ * @param reminder - the rows that follow the repeated cause
+ */
+function addEnding(
+  body: string,
+  reminder: readonly string[],
+  ending: readonly string[],
+  judged: RunResult,
+  options: RunReportOptions,
+): string {
+  const { rows = Number.POSITIVE_INFINITY } = options;
+  const style = createStyle(options.colours, options.columns);
+  const report = joinParagraphs([[body], ending]);
+  const story = hasBriefReport(judged) ? judged.findings[0]?.story : undefined;
+  // The shell's prompt takes a row, too.
+  if (story === undefined || countRows(report, style.columns) < rows) return report;
+  const lead = renderLead(style.palette.red("✗"), story, [], style);
+  return joinParagraphs([[body], [lead, ...reminder, ...ending]]);
+}
+
+/** Whether the run failed with a finding that explains why. Other reports are already short. */
+export function hasBriefReport({ status, findings, interrupted }: RunResult): boolean {
+  const isCutShortByUser = interrupted !== null && findLeadingFlood(findings) === undefined;
+  return status !== "valid" && findings.length > 0 && !isCutShortByUser;
+}
+
+/**
+ * Returns the message flood that cut the run short, if it is the first finding apart from uncaught errors.
+ */
+function findLeadingFlood(findings: RunResult["findings"]): RunResult["findings"][number] | undefined {
+  const first = findings.find(({ kind }) => kind !== "uncaught-error");
+  return first?.kind === "flood" ? first : undefined;
+}
+
+interface BriefReportOptions extends RunReportOptions {
+  /** The command that prints the full report. */
+  readonly checkCommand: string;
+  readonly shrunk?: ShrunkRun | null;
+}
+
+/** Like `renderRunReport`, but shows a failure on one screen. */
+export function renderBriefReport(judged: RunResult, options: BriefReportOptions): string {
+  const [finding] = judged.findings;
+  if (finding === undefined || !hasBriefReport(judged)) return renderRunReport(judged, options);
+  const { colours, commandColumns, page = null, code = null, timeNote = null } = options;
+  const style = createStyle(colours, options.columns);
+
+  const fields = [...renderDate(judged, style.columns)];
+  if (page !== null) fields.push(renderField("Page", page));
+  if (options.logs !== undefined) fields.push(renderField("Logs", options.logs));
+  fields.push(renderCommand("More", options.checkCommand, commandColumns));
+  fields.push(renderCommand("Again", judged.again, commandColumns));
+  if (timeNote !== null) fields.push(renderCommand("Time", timeNote, commandColumns));
+
+  const findings = abridgeFindings(judged.findings, { shrunk: options.shrunk?.judged.findings });
+  const abridged = { ...judged, findings };
+  const lead = renderRunVerdict(abridged, colours, style.columns);
+  const screen = renderScreen(judged, { lead, finding, code, shrunk: options.shrunk }, style);
+  return addEnding(
+    joinParagraphs([[screen], fields]),
+    renderScreenReminder(judged, { finding, code, shrunk: options.shrunk }, style),
+    [renderClosingLine(judged, style.palette)],
+    abridged,
+    options,
+  );
+}
+
+/** Renders the report without its closing lines, for callers that add a verdict of their own. */
+export function renderRunDetails(judged: RunResult, options: RunReportOptions): string {
+  const { store, colours, commandColumns, page = null, debugCommand = null, timeNote = null } = options;
+  const { results, header, run, again, findings, valid, interrupted } = judged;
+  const style = createStyle(colours, options.columns);
+  const { columns, palette } = style;
+
+  const fields: string[] = [];
+  if (interrupted === null && leadsWithError(valid, findings)) {
+    fields.push(renderField("Run", `${summarizeRun(judged)}.`, columns));
+  }
+  fields.push(...renderStatistics(judged, summarizeLatencies(run), columns));
+  fields.push(...renderAnomalyNames(results, palette));
+  if (judged.status !== "valid") fields.push(...renderDate(judged, columns));
+  if (page !== null) fields.push(renderField("Page", page));
+  if (options.logs !== undefined) fields.push(renderField("Logs", options.logs));
+  fields.push(renderRunLocation(store, again, options.againLabel, commandColumns));
+  if (valid !== true) fields.push(renderField("", REPLAY_NOTES[header.clock], columns));
+  if (interrupted === null && debugCommand !== null) {
+    fields.push(renderCommand("Debug", debugCommand, commandColumns));
+  }
+  if (interrupted === null && timeNote !== null) fields.push(renderCommand("Time", timeNote, commandColumns));
+
+  const code = renderCode(findings[0], options.code ?? null, run, style);
+  const verdict = renderRunVerdict(judged, colours, columns);
+  const shown = withExecutedLines(preferWholeRun(run, findings, "full-report"), options.code ?? null, run);
+  const evidence = renderEvidence(shown, style, true, code).map((paragraph) => [paragraph]);
+  const cause = renderInterference(findings[0], options.code ?? null, run, style);
+  const unforwarded = describeUnforwardedError(run);
+  const advice = unforwarded === null ? [] : [renderBeneathLead(unforwarded, style)];
+  return joinParagraphs([
+    [verdict, ...cause, ...advice],
+    ...evidence,
+    renderConversation(judged, style),
+    fields,
+  ]);
+}
+
+/**
+ * Renders the simulated date, if a node read it. A node may work on the user's current date but fail on the
+ * simulated one, for example if its ids overflow.
+ */
+export function renderDate(
+  { wallClockDay }: Pick<RunResult, "wallClockDay">,
+  columns: number = DEFAULT_COLUMNS,
+): readonly string[] {
+  return wallClockDay === undefined ? [] : [renderField("Date", describeDate(wallClockDay), columns)];
+}
+
+export function describeDate(wallClockDay: string): string {
+  return `The simulated date was ${wallClockDay}. To change it, pass --start-date.`;
+}
+
+/** Renders only the verdict and its reason. */
+export function renderRunVerdict(
+  judged: RunResult,
+  colours: boolean,
+  columns: number = DEFAULT_COLUMNS,
+): string {
+  const { valid, findings, interrupted, header, duration } = judged;
+  const style = createStyle(colours, columns);
+  if (interrupted !== null) {
+    const summary = `${describeCluster(header)} was ${interrupted} after ${formatSeconds(duration)}`;
+    // Findings may be artifacts of the interruption. But a message flood is certain, and may have ended the
+    // run. Show only the flood and the findings before it.
+    const flood = findLeadingFlood(findings);
+    const warnings = flood === undefined ? [] : findings.slice(0, findings.indexOf(flood) + 1);
+    const verdict = renderVerdict("unknown", `${summary}, so there is no verdict`, [], style);
+    return [verdict, ...warnings.map((warning) => renderWarning(warning, style))].join("\n");
+  }
+  return [...renderBusyNote(judged, style), renderVerdict(valid, summarizeRun(judged), findings, style)].join(
+    "\n",
+  );
+}
+
+/** Renders a warning to print above the verdict. Empty unless the machine was too busy for the run. */
+export function renderBusyNote(judged: RunResult, style: Style): readonly string[] {
+  return renderOverload(explainOverload(judged, summarizeLatencies(judged.run)), style);
+}
+
+interface CrashOptions extends Pick<RunReportOptions, "columns" | "code"> {
+  readonly machineLoad: MachineLoad | null;
+  /** Shows only as much of the node's stderr as fits on one screen. */
+  readonly isBrief: boolean;
+}
+
+type Crash = Pick<
+  Extract<RunOutcome, { kind: "crashed" }>,
+  "reason" | "briefReason" | "events" | "isNodesFault" | "wallClockDay"
+>;
+
+const CROWDED_START =
+  "No processor was idle while the nodes started. They may need more processors than this machine has, or a faster start.";
+
+/** Renders why a run crashed before it could be judged. */
+export function renderCrash(
+  crash: Crash,
+  { machineLoad, isBrief, code = null, columns }: CrashOptions,
+): string {
+  const { reason, briefReason = reason, events, isNodesFault } = crash;
+  const style = createStyle(false, columns);
+  const lines = escapeControls(`The test stopped: ${isBrief ? briefReason : reason}`).split("\n");
+  const overload = explainSlowStart(isNodesFault === true ? null : machineLoad);
+  const isCrowded = isNodesFault !== true && overload.length === 0 && wasStartCrowded(machineLoad);
+  return joinParagraphs([
+    renderOverload(overload, style),
+    isCrowded ? wrapText(CROWDED_START, style.columns) : [],
+    // Do not wrap indented lines, which quote node output.
+    lines.flatMap((line) => (line.startsWith(" ") ? line : wrapText(line, style.columns))),
+    code === null
+      ? []
+      : renderSetupCode(code, runOfEvents(events), style, isBrief ? { givenPaths: [] } : null),
+    renderDate(crash, style.columns),
+  ]);
+}
+
+/** Renders a run's folder, and the command that replays it. */
+export function renderRunLocation(
+  store: string,
+  again: string,
+  againLabel = "Again",
+  commandColumns?: number,
+): string {
+  return `${renderField("Store", store)}\n${renderCommand(againLabel, again, commandColumns)}`;
+}
+
+/** Returns a summary such as `echo on 1 node: all 50 operations succeeded in 10.0 s`. */
+function summarizeRun({ header, results, duration, figuresEnd = duration }: RunResult): string {
+  const clock = header.clock === "virtual" ? " of virtual time" : "";
+  return `${describeCluster(header)}: ${describeOperations(results)} in ${formatSeconds(figuresEnd)}${clock}`;
+}
+
+function describeCluster({ workload, nodes }: TraceHeader): string {
+  return `${workload} on ${pluralize(nodes.length, "node")}`;
+}
+
+const MAELSTROM_CLOSING_LINES = {
+  valid: "Everything looks good! ヽ(‘ー`)ノ",
+  invalid: "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻",
+  unknown: "Errors occurred during analysis, but no anomalies found. ಠ~ಠ",
+} as const;
+
+function renderClosingLine(judged: RunResult, palette: Palette): string {
+  const { status, valid, interrupted, findings, header } = judged;
+  if (status === "crashed" && interrupted === null) {
+    // Maelstrom has no closing line for this case (MAELSTROM.md 2.6).
+    return palette.red("A node exited: Maelstrom would not have judged this run (exit code 255).");
+  }
+  if (valid === false) return palette.red(MAELSTROM_CLOSING_LINES.invalid);
+  if (interrupted !== null) return palette.yellow("No verdict: the run did not finish.");
+  if (findings.length > 0 && header.options["maelstrom-compat"] !== true) {
+    // Maelstrom's lines would contradict the findings above.
+    return palette.yellow(valid === true ? "Valid, with warnings." : "No verdict: see the findings above.");
+  }
+  if (valid === true) return palette.green(MAELSTROM_CLOSING_LINES.valid);
+  return palette.yellow(MAELSTROM_CLOSING_LINES.unknown);
+}

@@ -1,0 +1,72 @@
+/**
+ * Caches built programs and passed self-tests, keyed by a hash of their inputs.
+ *
+ * An entry appears or is replaced atomically, so concurrent commands need no lock. The cache only saves
+ * time: if it cannot be read or written, the program is built again.
+ */
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { cacheFolder, homeFolder } from "@gossip-glomers/maelstrom";
+import { writeAtomically } from "@gossip-glomers/trace/file-system";
+
+/** Enough for about 50 builds. */
+const DEFAULT_CAPACITY_BYTES = 256 * 2 ** 20;
+
+/** Returns a folder beside Maelstrom's in the user's cache, such as `~/.cache/glomers/go`. */
+export function findCacheFolder(name: "go" | "packages" | "python" | "rust" | "typescript"): string {
+  const maelstromFolder = cacheFolder({ env: process.env, platform: process.platform, home: homeFolder() });
+  return join(dirname(maelstromFolder), name);
+}
+
+export class BuildCache {
+  readonly #folder: string;
+  readonly #capacityBytes: number;
+
+  constructor(folder: string, capacityBytes: number = DEFAULT_CAPACITY_BYTES) {
+    this.#folder = folder;
+    this.#capacityBytes = capacityBytes;
+  }
+
+  read(key: string): Uint8Array | null {
+    const path = join(this.#folder, key);
+    try {
+      // Touch the file, because eviction is by last use.
+      utimesSync(path, new Date(), new Date());
+      return readFileSync(path);
+    } catch {
+      return null;
+    }
+  }
+
+  write(key: string, content: Uint8Array): void {
+    this.writeAll(new Map([[key, content]]));
+  }
+
+  /** Cheaper than separate writes, each of which scans the whole cache. */
+  writeAll(contentsByKey: ReadonlyMap<string, Uint8Array>): void {
+    try {
+      mkdirSync(this.#folder, { recursive: true });
+      for (const [key, content] of contentsByKey) {
+        // Skip an entry that cannot fit, because it would evict all the others.
+        if (content.length > this.#capacityBytes) continue;
+        writeAtomically(join(this.#folder, key), content);
+      }
+      this.#evictLeastRecentlyUsed();
+    } catch {
+      // Ignore a full or read-only disk.
+    }
+  }
+
+  #evictLeastRecentlyUsed(): void {
+    const entries = readdirSync(this.#folder).flatMap((name) => {
+      const path = join(this.#folder, name);
+      const stats = statSync(path, { throwIfNoEntry: false });
+      return stats?.isFile() ? [{ path, size: stats.size, usedAtMs: stats.mtimeMs }] : [];
+    });
+    let totalBytes = 0;
+    for (const { path, size } of entries.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
+      totalBytes += size;
+      if (totalBytes > this.#capacityBytes) rmSync(path, { force: true });
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import { isUtf8 } from "node:buffer";
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
+import { join, relative, resolve, sep } from "node:path";
+import type { SourceFile } from "@gossip-glomers/trace";
+import { isFolder } from "@gossip-glomers/trace/file-system";
+
+/**
+ * Reads a program's source file or manifest as Node does: as UTF-8, without its byte order mark. Invalid bytes
+ * are replaced, because Node runs such a file too.
+ */
+export function readProgramFile(path: string): string {
+  return new TextDecoder().decode(readFileSync(path));
+}
+
+/** Returns the path that reports show, relative to the user's directory. */
+export function toUserPath(path: string, directory: string): string {
+  return relative(directory, path).replaceAll(sep, "/");
+}
+
+export function readSource(path: string, directory: string): SourceFile {
+  return { file: toUserPath(path, directory), text: readFileSync(path, "utf8") };
+}
+
+/**
+ * Reads a source file that the build missed. The build can miss imports that use `sys.path` or a computed
+ * name. The file must be inside `root`.
+ */
+export function readImportedSource(file: string, root: string, directory: string): SourceFile | undefined {
+  const path = resolve(directory, file);
+  if (!path.startsWith(join(root, sep))) return undefined;
+  try {
+    return readSource(path, directory);
+  } catch {
+    // The file may have been deleted since the run. Reports then omit its code.
+    return undefined;
+  }
+}
+
+/** Reads the files at `paths`. Skips files that are not UTF-8; the nodes load those from disk themselves. */
+export function readSources(paths: readonly string[], directory: string): ReadonlyMap<string, SourceFile> {
+  const sources = new Map<string, SourceFile>();
+  for (const path of paths) {
+    const bytes = readFileSync(path);
+    if (isUtf8(bytes)) sources.set(path, { file: toUserPath(path, directory), text: bytes.toString() });
+  }
+  return sources;
+}
+
+/** Hashes the contents of all files in and below a folder, except hidden ones, which Finder and editors leave. */
+export function hashFolder(folder: string): string {
+  const hash = createHash("sha256");
+  for (const name of readdirSync(folder).sort()) {
+    if (name.startsWith(".")) continue;
+    const path = join(folder, name);
+    hash.update(isFolder(path) ? hashFolder(path) : readFileSync(path));
+  }
+  return hash.digest("hex");
+}

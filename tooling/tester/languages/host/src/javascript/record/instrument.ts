@@ -1,0 +1,453 @@
+/**
+ * Instruments a user module to report which statements run, and with which values.
+ *
+ * The result runs only when a failed run is replayed. The rewrite only inserts text, never line breaks, so
+ * stack traces keep their line numbers. The inserted calls are implemented in `hooks.ts`.
+ */
+import { getOrAdd } from "@gossip-glomers/trace";
+import {
+  type AnyNode,
+  type Function as FunctionNode,
+  type Options,
+  type Program,
+  parse,
+  type Token,
+  tokTypes,
+} from "acorn";
+import { base, recursive, type WalkerCallback } from "acorn-walk";
+import MagicString from "magic-string";
+import type { Origin } from "../run/program.ts";
+import {
+  describeStatement,
+  findLocals,
+  findTarget,
+  getPropertyName,
+  isAwaiting,
+  listDeclared,
+  listHead,
+  listNodes,
+  listTargets,
+} from "./describe-statement.ts";
+import { HOOKS_GLOBAL } from "./hooks.ts";
+import { listAccesses } from "./list-accesses.ts";
+import { findLastOperand, renderAccess, renderPath } from "./render-accesses.ts";
+import {
+  findDefinedNames,
+  findGeneratedCode,
+  findPrivateGetters,
+  fitsInBlock,
+  nameCall,
+  type Scope,
+  SUCRASE_HELPER,
+} from "./scopes.ts";
+import type { ScriptStatement } from "./script-recorder.ts";
+
+const MAX_NAME_LENGTH = 60;
+
+/** Statement types that we do not record, because they perform no action of their own. */
+const UNRECORDED = /^(Block|Empty|Try|Labeled)Statement$|^(Function|Class)Declaration$/;
+
+const LOOP = /^(For|ForIn|ForOf|While|DoWhile)Statement$/;
+
+/**
+ * Matches the library functions that take a type guard. We do not instrument the guard, because our library
+ * calls it for each value in a message, outside any handler.
+ */
+const TAKES_GUARD = /\bnarrow(Keys|Values)\)?$/;
+
+/** Holds the line that created a callback. */
+const SITE_VARIABLE = `${HOOKS_GLOBAL}Site`;
+
+/** Matches a variable, and the property after it. */
+const VARIABLE = /(?<![\w$.])([\w$]+)(\.[\w$]+)?/g;
+
+/** Maps a line of compiled code to the source location shown in reports. */
+type Locate = (line: number) => Origin | undefined;
+
+/** @throws {SyntaxError} */
+export function instrumentScript(code: string, locate: Locate): string {
+  return new Instrumenter(code, locate).rewrite();
+}
+
+function parseScript(code: string, onToken: (token: Token) => void): Program {
+  const options: Options = {
+    ecmaVersion: "latest",
+    locations: true,
+    onToken,
+    allowReturnOutsideFunction: true,
+  };
+  try {
+    return parse(code, { ...options, sourceType: "module" });
+  } catch {
+    // Retry as a script, because CommonJS code may be invalid in strict mode.
+    return parse(code, options);
+  }
+}
+
+class Instrumenter {
+  readonly #code: string;
+  readonly #locateLine: Locate;
+  readonly #output: MagicString;
+  /** The statements that have no braces around them, such as the body of `if (a) b();`. */
+  readonly #bare = new Set<AnyNode>();
+  /** Labelled statements. No hook may be inserted between a label and its loop. */
+  readonly #labelled = new Set<AnyNode>();
+  readonly #guards = new Set<AnyNode | FunctionNode>();
+  /** The `try` blocks visited so far that have a `catch` clause. */
+  readonly #caughtBlocks: { readonly block: AnyNode; readonly scope: Scope }[] = [];
+  readonly #arrowEnds: number[] = [];
+  /** The arguments of calls. A function among them is a callback. */
+  readonly #arguments = new Set<AnyNode | FunctionNode>();
+  /** The hooks that must run right after an expression has been evaluated. */
+  readonly #hooksAfter = new Map<AnyNode, Set<string>>();
+  #privateGetters: ReadonlySet<string> = new Set();
+  #generated: ReadonlySet<unknown> = new Set();
+  #names: ReadonlyMap<unknown, string> = new Map();
+
+  constructor(code: string, locate: Locate) {
+    this.#code = code;
+    this.#locateLine = locate;
+    this.#output = new MagicString(code);
+  }
+
+  rewrite(): string {
+    const program = parseScript(this.#code, ({ type, end }) => {
+      if (type === tokTypes.arrow) this.#arrowEnds.push(end);
+    });
+    this.#privateGetters = findPrivateGetters(program);
+    this.#generated = findGeneratedCode(program);
+    this.#names = findDefinedNames(program);
+    recursive<Scope | null>(program, null, {
+      Expression: (node, scope, visit) => {
+        this.#addHooksAfter(node, scope);
+        visit(node, scope);
+      },
+      Function: (node, outer, visit) => this.#addFunction(node, outer, visit),
+      Statement: (node, scope, visit) => {
+        const inner = scope ?? this.#openLoop(node);
+        if (inner !== null) this.#addStatement(node, inner);
+        visit(node, inner);
+      },
+      CallExpression: (node, scope, visit) => {
+        const [, guard] = node.arguments;
+        if (guard !== undefined && TAKES_GUARD.test(this.#quote(node.callee))) this.#guards.add(guard);
+        for (const argument of node.arguments) this.#arguments.add(argument);
+        base.CallExpression?.(node, scope, visit);
+      },
+      CatchClause: (node, scope, visit) => {
+        if (scope !== null)
+          this.#output.appendLeft(
+            node.body.start + 1,
+            `${this.#renderLine(node, scope)};${this.#renderResults(node, scope)};`,
+          );
+        base.CatchClause?.(node, scope, visit);
+      },
+      YieldExpression: (node, scope, visit) => {
+        if (scope !== null) {
+          const call = nameCall(scope);
+          this.#wrap(node, ` ${call}.reenter(`, node.argument ? ")" : ` ${call}.leave())`);
+          if (node.argument) this.#wrap(node.argument, ` ${call}.leave((`, "))");
+        }
+        base.YieldExpression?.(node, scope, visit);
+      },
+      AwaitExpression: (node, scope, visit) => {
+        if (scope !== null && !this.#generated.has(node)) {
+          this.#wrap(node, ` ${nameCall(scope)}.resume(`, ")");
+          this.#wrap(node.argument, ` ${nameCall(scope)}.suspend((`, "))");
+        }
+        base.AwaitExpression?.(node, scope, visit);
+      },
+    });
+    return this.#output.toString();
+  }
+
+  /** Wrappers nest correctly, because outer nodes are visited first. */
+  #wrap(
+    { start, end }: { readonly start: number; readonly end: number },
+    prefix: string,
+    suffix: string,
+  ): void {
+    this.#output.appendRight(start, prefix);
+    this.#output.prependLeft(end, suffix);
+  }
+
+  #addFunction(node: FunctionNode, outer: Scope | null, visit: WalkerCallback<Scope | null>): void {
+    if (SUCRASE_HELPER.test(node.id?.name ?? "")) return;
+    if (this.#generated.has(node)) {
+      visit(node.body, outer);
+      return;
+    }
+    const isForeign = this.#locate(node) === undefined && this.#locate(node.body) === undefined;
+    if (isForeign || this.#guards.has(node)) {
+      visit(node.body, null);
+      return;
+    }
+    const scope = { outer, depth: (outer?.depth ?? 0) + 1, locals: findLocals(node), node, body: node.body };
+    const parameters = node.params.flatMap((parameter) =>
+      parameter.type === "Identifier" ? parameter.name : [],
+    );
+    const name = JSON.stringify(node.id?.name ?? this.#names.get(node) ?? "");
+    const isCallback = outer !== null && this.#arguments.has(node);
+    if (isCallback) this.#wrap(node, `((${SITE_VARIABLE}) => `, `)(${nameCall(outer)}.site)`);
+    const details = `${name}, ${node.async}, [${parameters}], ${isCallback ? SITE_VARIABLE : ""}`;
+    const entry = `const ${nameCall(scope)} = ${nameCall(outer)}.enter(${details});`;
+    const tracksExit = fitsInBlock(node, scope.locals);
+    const opening = tracksExit ? "try{" : "";
+    const closing = tracksExit ? `}finally{${nameCall(scope)}.exit()}` : "";
+    const { body } = node;
+    if (body.type === "BlockStatement") {
+      const directivesEnd = body.body.findLast((statement) => "directive" in statement)?.end;
+      this.#output.appendLeft(directivesEnd ?? body.start + 1, `;${entry}${opening}`);
+      this.#output.appendRight(body.end - 1, closing);
+    } else {
+      // Start right after the arrow. In `() => ({})`, the body's range excludes the parentheses.
+      const start = this.#arrowEnds.findLast((end) => end <= body.start) ?? body.start;
+      const prefix = `{${entry}${opening}${this.#renderLine(body, scope)};const ${HOOKS_GLOBAL}Result = (`;
+      this.#wrap(
+        { start, end: node.end },
+        prefix,
+        `);${this.#renderResults(body, scope)};return ${HOOKS_GLOBAL}Result${closing}}`,
+      );
+    }
+    this.#addHooksAfter(body, scope);
+    visit(body, scope);
+  }
+
+  #addHooksAfter(node: AnyNode, scope: Scope | null): void {
+    const hooks = this.#hooksAfter.get(node);
+    if (hooks !== undefined) this.#wrap(node, ` ${nameCall(scope)}.after((`, `),${[...hooks]})`);
+  }
+
+  #openLoop(node: AnyNode): Scope | null {
+    const loop = node.type === "LabeledStatement" ? node.body : node;
+    if (!LOOP.test(loop.type) || this.#locate(node) === undefined || !isAwaiting(loop)) return null;
+    const scope = { outer: null, depth: 1, locals: findLocals({ params: [], body: loop }), node };
+    this.#wrap(node, `{const ${nameCall(scope)} = ${nameCall(null)}.enter("", true, []);`, "}");
+    return scope;
+  }
+
+  #addStatement(node: AnyNode, scope: Scope): void {
+    if (node.type === "LabeledStatement") this.#labelled.add(node.body);
+    if (node.type === "TryStatement" && node.handler) this.#caughtBlocks.push({ block: node.block, scope });
+    if (UNRECORDED.test(node.type) || "directive" in node) return;
+    if (this.#bare.has(node)) this.#wrap(node, "{", "}");
+    const isSimple = node.type === "ExpressionStatement" || node.type === "VariableDeclaration";
+    const results = isSimple ? `;${this.#renderResults(node, scope)};` : "";
+    if (!this.#labelled.has(node)) this.#wrap(node, `;${this.#renderLine(node, scope)};`, results);
+
+    switch (node.type) {
+      case "ExpressionStatement":
+        if (mayDropPromise(node.expression) && this.#isCaught(node, scope))
+          this.#wrap(node.expression, `${nameCall(scope)}.drop(`, ")");
+        break;
+      case "IfStatement":
+        this.#wrap(node.test, `${nameCall(scope)}.test((`, "))");
+        this.#bare.add(node.consequent);
+        if (node.alternate) this.#bare.add(node.alternate);
+        break;
+      case "ForStatement":
+      case "ForInStatement":
+      case "ForOfStatement":
+      case "WhileStatement":
+      case "DoWhileStatement":
+        this.#wrap(
+          node.body,
+          `{${this.#renderLine(node, scope, true)};${this.#renderResults(node, scope)};`,
+          "}",
+        );
+        break;
+    }
+    // Record the condition separately, or its messages would be attributed to the `do` line.
+    if (node.type === "DoWhileStatement")
+      this.#wrap(node.test, `(${this.#renderLine(node.test, scope)},`, ")");
+  }
+
+  #isCaught({ start, end }: AnyNode, scope: Scope): boolean {
+    return this.#caughtBlocks.some(
+      (caught) => caught.scope === scope && caught.block.start < start && end < caught.block.end,
+    );
+  }
+
+  /** Renders the hook calls that precede a statement or loop iteration, as one expression. */
+  #renderLine(node: AnyNode, scope: Scope, isPass = false): string {
+    const origin = this.#locate(node);
+    if (origin === undefined) return `${nameCall(scope)}.skip()`;
+    const { file, line } = origin;
+    const end = this.#locateLine(listHead(node).at(-1)?.loc?.end.line ?? 0);
+    const statement: ScriptStatement = {
+      file,
+      ...describeStatement(node, this.#quote(node), scope.locals),
+      ...(isPass && { action: "pass" }),
+      ...(isPass &&
+        isOpenLoop(node) && { openLoopEnd: this.#locateLine(node.loc?.end.line ?? 0)?.line ?? line }),
+      line,
+      lastLine: end?.file === file ? Math.max(line, end.line) : line,
+      isReturn: node.type === "ReturnStatement" || node === scope.body,
+      offset: node.start,
+      functionOffset: scope.node.start,
+      functionLine: this.#locate(scope.node)?.line ?? line,
+    };
+    const calls = [`${nameCall(scope)}.line(${JSON.stringify(JSON.stringify(statement))})`];
+    if (!isPass || isOpenLoop(node))
+      calls.push(...this.#placeAccesses(node, scope, statement.writes.length > 0));
+    if (node.type === "IfStatement")
+      calls.push(...this.#renderValues("value", listOperands(node.test), scope));
+    if (node.type === "ForOfStatement" && !isPass)
+      calls.push(...this.#renderValues("value", [node.right], scope));
+    return calls.join(",");
+  }
+
+  /**
+   * Places the hook of each access where the access happens: a write after its operands, and a read after any
+   * `await` that precedes it. Returns the hooks that belong before the statement.
+   */
+  #placeAccesses(node: AnyNode, scope: Scope, writesState: boolean): string[] {
+    const leading = new Set<string>();
+    const place = (hooks: readonly string[], previous: AnyNode | null | undefined): void => {
+      const placed = previous ? getOrAdd(this.#hooksAfter, previous, () => new Set<string>()) : leading;
+      for (const hook of hooks) placed.add(hook);
+    };
+    const awaits = listNodes(listHead(node)).filter(({ type }) => type === "AwaitExpression");
+    const writes: string[] = [];
+    let writesAlias = false;
+    for (const access of listAccesses(node)) {
+      const hooks = renderAccess(access, scope).filter((hook) => !this.#runsGetter(hook));
+      if (access.kind === "read" || access.kind === "refer") {
+        place(
+          hooks,
+          awaits.findLast(({ end }) => end <= access.node.start),
+        );
+        continue;
+      }
+      writes.push(...hooks);
+      const initial = scope.locals.get(this.#quote(access.root));
+      writesAlias ||=
+        hooks.length > 0 && !/^(Literal|(Array|Object|New)Expression)$/.test(initial?.type ?? "");
+    }
+    if (writesState || writesAlias)
+      writes.push(...this.#renderTargets("before", node, listTargets(node).slice(-1), scope));
+    place(writes, findLastOperand(node));
+    return [...leading];
+  }
+
+  #renderResults(node: AnyNode, scope: Scope): string {
+    const declared = listDeclared(node).map(
+      (name) => `${nameCall(scope)}.value("${this.#restoreNames(name, node)}", () => ${name})`,
+    );
+    const targets = listTargets(node);
+    // Skip targets whose key also changes: after `ids[i] = ++i`, `ids[i]` is a different element.
+    const stable = targets.filter(
+      (target) => !targets.some((key) => this.#quote(target).includes(`[${this.#quote(key)}]`)),
+    );
+    return [...declared, ...this.#renderTargets("value", node, stable, scope)].join(";");
+  }
+
+  /**
+   * Renders hook calls that record assignment targets. If a key comes from a getter or a call, records the
+   * whole object: `totals` for `totals[getId()] = 1`.
+   */
+  #renderTargets(
+    method: "before" | "value",
+    statement: AnyNode,
+    targets: readonly AnyNode[],
+    scope: Scope,
+  ): string[] {
+    return targets.flatMap((target) => {
+      const choices =
+        target.type === "MemberExpression" && target.computed ? [target, target.object] : [target];
+      const entry = this.#renderEntry(method, statement, target, scope);
+      return [...entry, ...this.#renderValues(method, choices, scope)].join("||") || [];
+    });
+  }
+
+  #renderEntry(method: "before" | "value", statement: AnyNode, map: AnyNode, scope: Scope): string[] {
+    const call = listNodes(listHead(statement)).find((node) => findTarget(node) === map);
+    const key =
+      call?.type === "CallExpression" && getPropertyName(call.callee) === "set"
+        ? call.arguments[0]
+        : undefined;
+    if (key === undefined) return [];
+    const paths = [map, key].map(renderPath);
+    const name = JSON.stringify(this.#restoreNames(`${this.#quote(map)}.get(${this.#quote(key)})`, map));
+    return paths.some((path) => path === null || this.#runsGetter(path))
+      ? []
+      : [`${nameCall(scope)}.entry("${method}", ${name}, () => [${paths}])`];
+  }
+
+  #renderValues(method: "before" | "value", nodes: readonly AnyNode[], scope: Scope): string[] {
+    return nodes.flatMap((node) => {
+      const name = this.#restoreNames(this.#quote(node), node);
+      const path = renderPath(node);
+      if (
+        path === null ||
+        this.#runsGetter(path) ||
+        node.type === "Literal" ||
+        name === "undefined" ||
+        name.length > MAX_NAME_LENGTH
+      )
+        return [];
+      return `${nameCall(scope)}.${method}(${JSON.stringify(name)}, () => ${path})`;
+    });
+  }
+
+  /**
+   * Returns an AST node's source location, or undefined for bundled library code and compiler-generated code.
+   */
+  #locate({ loc }: Pick<AnyNode, "loc">): Origin | undefined {
+    const origin = this.#locateLine(loc?.start.line ?? 1);
+    return origin?.isDependency === false ? origin : undefined;
+  }
+
+  /** Restores the original variable names in `text`, an excerpt of the AST node. */
+  #restoreNames(text: string, { loc }: AnyNode): string {
+    const findName = (generated: string): string | undefined => {
+      for (let line = loc?.start.line ?? 1; line <= (loc?.end.line ?? 0); line++) {
+        const { names = {} } = this.#locateLine(line) ?? {};
+        if (Object.hasOwn(names, generated)) return names[generated];
+      }
+      return undefined;
+    };
+    return text.replace(
+      VARIABLE,
+      (whole, variable, property = "") => findName(whole) ?? `${findName(variable) ?? variable}${property}`,
+    );
+  }
+
+  #runsGetter(code: string): boolean {
+    return (code.match(/#[\p{ID_Continue}$]+/gu) ?? []).some((name) => this.#privateGetters.has(name));
+  }
+
+  #quote({ start, end }: AnyNode): string {
+    return this.#code.slice(start, end);
+  }
+}
+
+/** Whether a loop may run for as long as the node does, unlike a loop over a collection or a range. */
+function isOpenLoop(loop: AnyNode): boolean {
+  if (loop.type === "ForStatement") return !loop.test;
+  return loop.type === "ForOfStatement" ? loop.await : loop.type !== "ForInStatement";
+}
+
+/** Whether an expression is a call that does not attach a rejection handler. */
+function mayDropPromise(node: AnyNode): boolean {
+  if (node.type !== "CallExpression") return false;
+  const method = getPropertyName(node.callee);
+  return method !== "catch" && !(method === "then" && node.arguments.length > 1);
+}
+
+/** Lists a condition's operands, such as `seen` and `id` for `!seen.has(id)`. */
+function listOperands(node: AnyNode): AnyNode[] {
+  switch (node.type) {
+    case "UnaryExpression":
+      return listOperands(node.argument);
+    case "BinaryExpression":
+    case "LogicalExpression":
+      return [...listOperands(node.left), ...listOperands(node.right)];
+    case "CallExpression":
+      return node.callee.type === "MemberExpression"
+        ? [node.callee.object, ...node.arguments]
+        : node.arguments;
+    default:
+      return [node];
+  }
+}

@@ -1,0 +1,286 @@
+/**
+ * Records what a program does in one run, and selects the executions that explain a failure.
+ *
+ * The original run is not recorded. If it fails, it is replayed with a recorder.
+ */
+import {
+  type Execution,
+  isNode,
+  type Nanoseconds,
+  type SendEvent,
+  senderOf,
+  type TraceEvent,
+  typeOf,
+  type Visit,
+} from "@gossip-glomers/trace";
+import { labelDamage } from "./damage.ts";
+import { covers, type Draft, type DraftLine, type RunRecords, Tallies, toLineKey } from "./drafts.ts";
+import { chooseRole, finishDraft, listConstantFacts } from "./finish-draft.ts";
+import { labelInterference } from "./interference/find-interference.ts";
+import { Relevance } from "./interference/relevance.ts";
+import { labelLastWrites } from "./last-writes.ts";
+import { addNeighbours } from "./neighbours.ts";
+import { Origins } from "./origins.ts";
+import { ProcessLog } from "./process-log.ts";
+import { findStops } from "./resends.ts";
+import { findLongStall, type Wait } from "./stalls.ts";
+import { labelSuspectTurn } from "./suspect-turns.ts";
+
+/** The tolerance for comparing times, because the recording hooks round them to whole nanoseconds. */
+const ROUNDING_NS: Nanoseconds = 10;
+
+/** The language-specific part of a recorder. */
+export interface ProcessObserver {
+  /** The execution that ran last. A crash is attributed to it. */
+  readonly latestDraft: Draft | undefined;
+  noteSend(message: SendEvent): void;
+  /** Called while the process writes `line` to its log. */
+  noteLog?(line: string): void;
+  /** Called while the process writes a line to stdout that is not JSON. */
+  noteText?(): void;
+}
+
+interface Wanted {
+  readonly messages: ReadonlySet<number>;
+  readonly followed?: ReadonlySet<number>;
+  readonly wrong?: ReadonlySet<number> | undefined;
+  readonly blamedNode?: string | undefined;
+  readonly visits: readonly Visit[];
+  readonly wait?: Wait | undefined;
+  readonly lastAttempt?: number | undefined;
+  readonly healedAt?: Nanoseconds | undefined;
+}
+
+/** The printed form of the key or value involved in a failure. */
+export interface FailureSubject {
+  readonly key?: string | undefined;
+  /** A value missing from a read. */
+  readonly value?: string | undefined;
+}
+
+export class Recorder {
+  readonly #records: RunRecords = {
+    cited: new Set(),
+    drafts: [],
+    stalls: [],
+    messages: new Map(),
+    assertions: new Tallies(),
+    helpers: new Map(),
+    plumbing: new Set(),
+    texts: new Map(),
+    lineCount: 0,
+    now: () => 0,
+  };
+  /** The latest process of each node. */
+  readonly #processes = new Map<string, ProcessObserver>();
+  readonly #logs = new Map<string, ProcessLog>();
+  /** The clock time that corresponds to trace time 0. Trace time stays at 0 until the nodes are set up. */
+  #origin: Nanoseconds = 0;
+
+  get lineCount(): number {
+    return this.#records.lineCount;
+  }
+
+  /**
+   * Records the handlers of `messages` in full. This includes every loop iteration that involves `key` or
+   * `value`. Other handlers get less detail.
+   */
+  focusOn(messages: ReadonlySet<number>, { key, value }: FailureSubject): void {
+    this.#records.value = key ?? value;
+    this.#records.isValueMissing = key === undefined;
+    this.#records.cited = messages;
+  }
+
+  addProcess<Observer extends ProcessObserver>(
+    system: { readonly node: string; now(): Nanoseconds },
+    createObserver: (log: ProcessLog) => Observer,
+  ): Observer {
+    this.#records.now = () => system.now();
+    // A restart ends the previous process's stalls.
+    this.#logs.get(system.node)?.endStalls();
+    const log = new ProcessLog(system.node, this.#records);
+    this.#logs.set(system.node, log);
+    const observer = createObserver(log);
+    this.#processes.set(system.node, observer);
+    return observer;
+  }
+
+  /** Call this with each trace event as it happens. */
+  write(event: TraceEvent): void {
+    this.#origin = this.#records.now() - event.at;
+    if (event.kind === "fault" && event.fault.fault === "exited") {
+      const draft = this.#processes.get(event.node)?.latestDraft;
+      if (draft !== undefined) draft.crashedAt = event.at;
+      this.#logs.get(event.node)?.waits.noteExit();
+    }
+    if (event.kind === "fault" && event.fault.fault === "late-reply") {
+      const draft = this.#processes.get(event.node)?.latestDraft;
+      if (draft !== undefined) draft.lateReplyOrder ??= this.#records.lineCount;
+    }
+    if (event.kind === "fault" && event.fault.fault === "not-json")
+      this.#processes.get(event.node)?.noteText?.();
+    if (event.kind === "log") this.#processes.get(event.node)?.noteLog?.(event.line);
+    if (event.kind !== "send") return;
+    if (typeOf(event) === "init_ok") this.#logs.get(senderOf(event))?.waits.noteInitialized();
+    this.#records.messages.set(event.id, event);
+    this.#processes.get(senderOf(event))?.noteSend(event);
+  }
+
+  /**
+   * Returns the executions that:
+   *
+   * - handled, sent or awaited one of `messages`
+   * - ran a line in `visits`
+   * - crashed or stalled
+   * - stopped the resending after `lastAttempt`, or could have resent it after `healedAt`
+   * - interfered with each other, in a way that is linked to the `wrong` messages
+   * - wrote the value that a `wrong` message returned
+   * - were the first to run an assertion that always fails
+   *
+   * For each message in `followed`, we also find which state the handler read before sending. We add the
+   * executions that wrote this state, and a sample of nearby executions.
+   */
+  select(wanted: Wanted): Execution[] {
+    const { messages, followed, wrong, blamedNode, visits, wait, lastAttempt } = wanted;
+    for (const log of this.#logs.values()) log.waits.endAll();
+    for (const visit of visits) {
+      const line = this.#findLine(visit);
+      if (line !== undefined) line.visits = line.visits.concat(visit);
+    }
+    const failingLines = new Set<string>();
+    const selected = new Set(wait === undefined ? [] : this.#markStall(wait));
+    const origins = new Origins();
+    for (const draft of this.#records.drafts) {
+      let isWanted = draft.crashedAt !== null || (draft.message !== null && messages.has(draft.message));
+      for (const line of draft.lines) {
+        isWanted ||= line.visits.length > 0 || line.messages.some((id) => messages.has(id));
+        if (draft.isSetup || listConstantFacts(line, this.#records).length === 0) continue;
+        const key = toLineKey(line.statement);
+        isWanted ||= !failingLines.has(key);
+        failingLines.add(key);
+      }
+      if (!isWanted || draft.lines.length === 0) continue;
+      selected.add(draft);
+      for (const stop of this.#markStops(draft, lastAttempt)) selected.add(stop.draft);
+      const nextTick = this.#findTickAfterHeal(draft, wanted);
+      if (nextTick !== undefined) selected.add(nextTick);
+      const sender = draft.lines.findLast((line) => line.messages.some((id) => followed?.has(id)));
+      if (sender === undefined) continue;
+      for (const origin of this.#follow(sender, origins)) selected.add(origin.draft);
+    }
+    const { drafts } = this.#records;
+    for (const draft of wrong === undefined ? [] : labelInterference(this.#records, wrong, blamedNode))
+      selected.add(draft);
+    const story = drafts.filter((draft) => selected.has(draft));
+    const goal = [...(wrong ?? [])].map((id) => this.#records.messages.get(id)?.src ?? "").find(isNode);
+    const suspects = [...new Set(wrong === undefined ? [] : story.map(({ siblings }) => siblings))].flatMap(
+      (siblings) => labelSuspectTurn(siblings, goal, this.#records),
+    );
+    const writers =
+      wrong === undefined ? [] : labelLastWrites(this.#records, new Relevance(this.#records, wrong));
+    this.#endAtReply(story, wrong);
+    const sample = followed?.size ? addNeighbours(story, drafts) : selected;
+    return drafts
+      .filter((draft) => sample.has(draft) || suspects.includes(draft) || writers.includes(draft))
+      .map((draft) => ({ ...finishDraft(draft, this.#records), at: this.#toTraceTime(draft.at) }));
+  }
+
+  /**
+   * Drops what an execution ran after the wrong reply. That cannot have caused it, and may serve other
+   * requests.
+   */
+  #endAtReply(story: readonly Draft[], wrong: ReadonlySet<number> | undefined): void {
+    const senders = story.flatMap(({ lines }) =>
+      lines.filter(({ messages }) => messages.some((id) => wrong?.has(id))),
+    );
+    const end = Math.max(...senders.map(({ sentAtOrder = Number.POSITIVE_INFINITY }) => sentAtOrder));
+    for (const { draft } of senders) {
+      const last = draft.lines.findLastIndex(({ order, interference }) => order <= end || interference);
+      draft.omittedLineCount += draft.lines.splice(last + 1).length;
+    }
+  }
+
+  /** If the node stalled during the wait, marks the stalled line and returns its execution. */
+  #markStall({ node, from, to }: Wait): Draft[] {
+    const onClock = { node, from: from + this.#origin, to: to + this.#origin };
+    const stall = findLongStall(this.#records.stalls, onClock);
+    if (stall === undefined) return [];
+    const { line, duration, hasEnded } = stall;
+    line.facts.push({ kind: "stalled", duration, ...(hasEnded && { hasEnded }) });
+    return [line.draft];
+  }
+
+  #markStops({ lines }: Draft, lastAttempt = -1): DraftLine[] {
+    const sender = lines.find(({ messages }) => messages.includes(lastAttempt));
+    const stops =
+      sender === undefined ? [] : findStops(sender, this.#listLatestVisits(sender), this.#records);
+    for (const stop of stops) stop.stopsResending = true;
+    return stops;
+  }
+
+  /** If `draft` sent the last attempt, returns the first timer that ran any of its code after the heal. */
+  #findTickAfterHeal(draft: Draft, { lastAttempt = -1, healedAt }: Wanted): Draft | undefined {
+    if (healedAt === undefined || !draft.lines.some(({ messages }) => messages.includes(lastAttempt)))
+      return undefined;
+    const ticks = draft.siblings.filter(
+      ({ message, at }) => message === null && this.#toTraceTime(at) >= healedAt,
+    );
+    return ticks.find(({ lines }) =>
+      lines.some((line) => draft.counts.has(line.statement) && this.#isOwn(line)),
+    );
+  }
+
+  /** Returns the latest visit of each non-plumbing statement up to the send. */
+  #listLatestVisits(sender: DraftLine): DraftLine[] {
+    const end = sender.sentAtOrder ?? sender.order;
+    const earlier = sender.draft.lines.filter((line) => line.order <= end && this.#isOwn(line));
+    return [...new Map(earlier.map((line) => [line.statement, line])).values()];
+  }
+
+  #isOwn(line: DraftLine): boolean {
+    return chooseRole(line, this.#records) !== "plumbing";
+  }
+
+  /**
+   * Traces where the handler's data came from. Sets the `origins` of each line up to the send to the lines in
+   * other executions that wrote the state it read. Returns all those origins.
+   */
+  #follow(sender: DraftLine, origins: Origins): DraftLine[] {
+    const latestVisits = this.#listLatestVisits(sender);
+    for (const line of latestVisits)
+      line.origins = origins.find(line).filter((origin) => this.#isOwn(origin));
+    const damage = labelDamage(sender, latestVisits, origins, this.#records);
+    return [...damage, ...latestVisits.flatMap((line) => line.origins ?? [])];
+  }
+
+  #findLine(visit: Visit): DraftLine | undefined {
+    const { drafts } = this.#records;
+    // Match by goroutine id if there is one. Otherwise prefer the executions that handle the visit's message.
+    const handlers = visit.goroutine === undefined ? drafts.filter((draft) => handles(draft, visit)) : [];
+    return this.#findLatestLine(visit, handlers) ?? this.#findLatestLine(visit, drafts);
+  }
+
+  #findLatestLine(visit: Visit, drafts: readonly Draft[]): DraftLine | undefined {
+    let latest: DraftLine | undefined;
+    for (const draft of drafts) {
+      if (draft.node !== visit.node) continue;
+      for (const line of draft.lines) {
+        const isSameThread = visit.goroutine === undefined || visit.goroutine === line.thread;
+        const hasBegun = this.#toTraceTime(line.at) <= visit.by + ROUNDING_NS;
+        if (isSameThread && hasBegun && covers(line.statement, visit) && line.at >= (latest?.at ?? 0))
+          latest = line;
+      }
+    }
+    return latest;
+  }
+
+  #toTraceTime(clockTime: Nanoseconds): Nanoseconds {
+    return Math.max(0, clockTime - this.#origin);
+  }
+}
+
+/** Whether this execution handles `visit.message`. Replies to the execution's own requests also count. */
+function handles({ message, lines }: Draft, visit: Visit): boolean {
+  const id = visit.message;
+  return id !== undefined && (message === id || lines.some(({ messages }) => messages.includes(id)));
+}

@@ -1,0 +1,180 @@
+/** Gives each job a worker that has loaded the program, and keeps that worker for the next job. */
+import { getOrAdd, type SourceFile } from "@gossip-glomers/trace";
+import { readImportedSource } from "../files.ts";
+import type { GuestProgram } from "../guest-program.ts";
+import { realTimers } from "../real-timers.ts";
+import { hasRealModules } from "../server/program.ts";
+import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
+import { type CopyProject, type Turn, withScratchDirectory } from "./scratch-directory.ts";
+import type { JobResult, JobService, TestCase } from "./worker-protocol.ts";
+
+/** How long to keep an idle worker. Reusing it saves compiling and optimizing the code again. */
+const IDLE_TIMEOUT_MS = 10_000;
+
+type Variables = Readonly<Record<string, string>>;
+
+export interface PoolOptions extends WorkerOptions {
+  readonly program: GuestProgram;
+  /** Whether to share workers with the other pools that set this, if their programs are of the same kind. */
+  readonly sharesWorkers?: boolean;
+  /** Called once per job. */
+  readonly createService?: (() => JobService) | undefined;
+  /** Fills the working directory of a server with real modules. By default, that directory is empty. */
+  readonly copyProject?: CopyProject;
+}
+
+class IdleWorkers {
+  readonly #timers = new Map<GuestWorker, NodeJS.Timeout>();
+
+  add(worker: GuestWorker): void {
+    const retire = (): void => {
+      this.#timers.delete(worker);
+      worker.end();
+    };
+    this.#timers.set(worker, realTimers.setTimeout(retire, IDLE_TIMEOUT_MS).unref());
+  }
+
+  /** @param program - prefer a worker that has loaded it, because its code is already optimized there */
+  take(program?: GuestProgram): GuestWorker | null {
+    const workers = [...this.#timers.keys()];
+    const loaded = workers.filter((worker) => worker.program === program);
+    for (const worker of [...loaded, ...workers]) {
+      realTimers.clearTimeout(this.#timers.get(worker));
+      this.#timers.delete(worker);
+      if (!worker.hasEnded) return worker;
+    }
+    return null;
+  }
+}
+
+/**
+ * All servers share these workers, so that the `challenges` command warms up the simulator only once for all
+ * parts.
+ */
+const serverWorkers = new Map<string, IdleWorkers>();
+
+/**
+ * Servers share workers only if their environment variables match, because a loaded package may have cached
+ * the values of those variables.
+ */
+function getServerWorkers({ directory, limits }: WorkerOptions, env: Variables = {}): IdleWorkers {
+  return getOrAdd(serverWorkers, JSON.stringify([directory, limits, env]), () => new IdleWorkers());
+}
+
+/** Returns an idle worker that can load a server with these variables, if there is one. */
+export function takeServerWorker(options: WorkerOptions, env: Variables): GuestWorker | null {
+  return getServerWorkers(options, env).take();
+}
+
+const sharedWorkers = new Map<string, IdleWorkers>();
+
+function selectIdleWorkers(options: PoolOptions): IdleWorkers {
+  const { program, directory, limits, sharesWorkers = false } = options;
+  // These workers are ended when the process leaves its scratch folder, so no other pool may use them.
+  if (needsScratchDirectory(program)) return new IdleWorkers();
+  if (sharesWorkers) {
+    // A worker copies the environment when it starts, and a test may have changed it since.
+    const key = JSON.stringify([program.language, directory, limits, program.env, process.env]);
+    return getOrAdd(sharedWorkers, key, () => new IdleWorkers());
+  }
+  return program.language === "server" ? getServerWorkers(options, program.env) : new IdleWorkers();
+}
+
+function needsScratchDirectory(program: GuestProgram): boolean {
+  return program.language === "server" && hasRealModules(program);
+}
+
+/**
+ * The workers of one program. Each running job gets a worker, so the callers' concurrency determines the pool
+ * size.
+ */
+export class GuestPool {
+  readonly #options: PoolOptions;
+  readonly #idle: IdleWorkers;
+  readonly #copyProject: CopyProject;
+
+  /**
+   * @param firstWorker - a worker that the caller started early, in parallel with the build
+   * @throws {InvalidValue} if a server's module throws, or lacks an export
+   * @throws {NeedsIsolation} if that module cannot be evaluated twice
+   */
+  static async create(options: PoolOptions, firstWorker?: GuestWorker): Promise<GuestPool> {
+    const pool = new GuestPool(options);
+    await pool.#withWorker(async () => {}, firstWorker);
+    return pool;
+  }
+
+  private constructor(options: PoolOptions) {
+    this.#options = options;
+    this.#idle = selectIdleWorkers(options);
+    this.#copyProject = options.copyProject ?? (async (root) => root);
+  }
+
+  get program(): GuestProgram {
+    return this.#options.program;
+  }
+
+  /** The user's files, as they were at build time. */
+  get sources(): readonly SourceFile[] {
+    return [...this.program.sources.values()];
+  }
+
+  /** Returns the user's source files among `files`, which are relative to the user's directory. */
+  selectSources(files: ReadonlySet<string>): readonly SourceFile[] {
+    const { program } = this;
+    const known = this.sources.filter(({ file }) => files.has(file));
+    const others = [...files].filter((file) => !known.some((source) => source.file === file));
+    return [...known, ...others.flatMap((file) => readLateSource(program, file) ?? [])];
+  }
+
+  async perform<Note, Summary>(
+    job: TestCase,
+    listener: JobListener<Note>,
+    signal?: AbortSignal,
+  ): Promise<JobResult<Summary>> {
+    return this.#withWorker((worker) =>
+      worker.perform<Note, Summary>(job, listener, signal, this.#options.createService?.()),
+    );
+  }
+
+  /** Calls `run`, which loads and runs the program in this thread, in the working directory that it needs. */
+  withoutWorker<Result>(run: (dataDirectory?: string) => Promise<Result>): Promise<Result> {
+    if (!needsScratchDirectory(this.program)) return run();
+    return withScratchDirectory(this.#copyProject, (turn) => {
+      const dataDirectory = turn.enterForLoad();
+      turn.enterForRun();
+      return run(dataDirectory);
+    });
+  }
+
+  /** Calls `use` with a worker that has loaded the program. */
+  #withWorker<Result>(use: (worker: GuestWorker) => Promise<Result>, given?: GuestWorker): Promise<Result> {
+    const { program, directory } = this.#options;
+    const work = async (turn?: Turn): Promise<Result> => {
+      const worker = given ?? this.#takeWorker();
+      turn?.adopt(worker);
+      if (worker.program !== program) await worker.load(program, directory, turn?.enterForLoad());
+      turn?.enterForRun();
+      const result = await use(worker);
+      if (!worker.hasEnded) this.#idle.add(worker);
+      return result;
+    };
+    return needsScratchDirectory(program) ? withScratchDirectory(this.#copyProject, work) : work();
+  }
+
+  #takeWorker(): GuestWorker {
+    return this.#idle.take(this.program) ?? new GuestWorker(this.#options);
+  }
+
+  /** Removes a worker from the pool. The caller may load another program into it. */
+  takeIdleWorker(): GuestWorker | null {
+    return this.#idle.take();
+  }
+}
+
+/** Reads a file that the program has imported during a run, in the languages that allow this. */
+function readLateSource(program: GuestProgram, file: string): SourceFile | undefined {
+  if (program.language === "python") return readImportedSource(file, program.root, program.directory);
+  if (program.language !== "javascript" || program.lateRoot === undefined) return undefined;
+  return readImportedSource(file, program.lateRoot.folder, program.lateRoot.directory);
+}

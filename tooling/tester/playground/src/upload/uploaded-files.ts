@@ -1,0 +1,72 @@
+/** Finds the runs among uploaded files. */
+import {
+  createMemoryFiles,
+  isAbortedRun,
+  isNamedLikeHistory,
+  isRun,
+  startsLikeHistory,
+} from "@gossip-glomers/trace";
+
+/** File contents by path, such as `store/latest/history.edn`. "Uploaded" files never leave the browser. */
+export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
+
+/**
+ * Lists the run folders, oldest first. If no run folder contains a history, also lists loose files that may
+ * be histories.
+ */
+export function listRuns(files: UploadedFiles): readonly string[] {
+  const fileSystem = createMemoryFiles(files);
+  const paths = [...files.keys()];
+  const runFolders = [...new Set(paths.map(getDirName))].filter((folder) => isRun(folder, fileSystem));
+  const abortedFolders = runFolders.filter((folder) => isAbortedRun(folder, fileSystem));
+  const historyFiles =
+    abortedFolders.length < runFolders.length
+      ? []
+      : paths.filter((path) => isNamedLikeHistory(getBaseName(path)));
+  // If there is no run folder, offer even the files without operations, so that the user learns what is wrong
+  // with them.
+  const found = [
+    ...runFolders,
+    ...historyFiles.filter((path) => runFolders.length === 0 || hasOperations(path, files)),
+  ];
+  // Ignore a stray jepsen.log next to a store or to history files, so that it does not hide them.
+  const strayLogFolders = abortedFolders.filter((folder) =>
+    found.some((path) => path.startsWith(`${folder}/`)),
+  );
+  const candidates = found.filter((path) => !strayLogFolders.includes(path));
+  // Skip Maelstrom's `latest` and `current` links, which duplicate the newest runs in an archived store.
+  const withoutLinks = candidates.filter((path) => !["latest", "current"].includes(getBaseName(path)));
+  const runs = withoutLinks.length > 0 ? withoutLinks : candidates;
+  // A run's folder is named after its start time.
+  return runs.sort((a, b) => (getBaseName(a) < getBaseName(b) ? -1 : 1));
+}
+
+function hasOperations(path: string, files: UploadedFiles): boolean {
+  return startsLikeHistory(files.get(path) ?? new Uint8Array());
+}
+
+function getBaseName(path: string): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}
+
+function getDirName(path: string): string {
+  return path.slice(0, Math.max(path.lastIndexOf("/"), 0));
+}
+
+type StoredVerdict = "valid" | "invalid" | "unknown";
+
+const VERDICT_BY_EDN: ReadonlyMap<string, StoredVerdict> = new Map([
+  ["true", "valid"],
+  ["false", "invalid"],
+  ["unknown", "unknown"],
+]);
+
+/** The overall `:valid?` is the last entry of results.edn, so the rest of the file need not be parsed. */
+const VERDICT_TAIL_BYTES = 100;
+
+/** Returns the verdict that a run got when it was made, or undefined if it has no results. */
+export function readStoredVerdict(runPath: string, files: UploadedFiles): StoredVerdict | undefined {
+  const tail = files.get(`${runPath}/results.edn`)?.subarray(-VERDICT_TAIL_BYTES);
+  const [, valid = ""] = /:valid\? :?(\w+)\}\s*$/.exec(new TextDecoder().decode(tail)) ?? [];
+  return VERDICT_BY_EDN.get(valid);
+}

@@ -1,0 +1,179 @@
+/**
+ * Stops the user's code in an endless loop, or before its trace exhausts memory. The checks run inside that
+ * code, because a browser has no thread that could interrupt it.
+ */
+import { explainStorm, renderFinding } from "@gossip-glomers/diagnostics";
+import { explainStop, StallDetector } from "@gossip-glomers/engine/watchdog";
+import { createStoppedRun, type LineNote, type StoppedRun } from "@gossip-glomers/report/play";
+import {
+  bodyField,
+  involvesClient,
+  Journal,
+  runOfEvents,
+  type SendEvent,
+  type TraceEvent,
+} from "@gossip-glomers/trace";
+import type { ErrorTracker } from "./error-tracker.ts";
+import { createCodeErrorRun, explainMissingFeature } from "./explain-error.ts";
+import type { LineTracker } from "./line-tracker.ts";
+import type { SimulateRequest } from "./messages.ts";
+import { chooseWording } from "./wording.ts";
+
+/** No working node makes this many calls and loop iterations between two trace events. */
+const MAX_STEPS_BETWEEN_EVENTS = 10_000_000;
+/**
+ * Stops code that catches its own bug and retries forever. The limit is low enough to trigger before the
+ * stack overflows.
+ */
+const MAX_CAUGHT_ERRORS_BETWEEN_EVENTS = 500;
+/**
+ * More events would fill a phone's memory. An inefficient node produces about 400,000 in an official test.
+ */
+const MAX_EVENTS = { shortRun: 300_000, grading: 1_000_000 };
+/**
+ * Stops a message storm early in a short run. For comparison, flooding every value to all neighbours produces
+ * about 15,000 events per second.
+ */
+const MAX_EVENTS_PER_SIMULATED_SECOND = 25_000;
+/** No node deliberately sends this many requests that have no handler. */
+const MAX_NOT_SUPPORTED_REPLIES = 2000;
+const NOT_SUPPORTED = 10;
+/** Shorter than the page's own timeout, so that the worker can still explain what the trace shows. */
+const SHORT_RUN_TIMEOUT_MS = 15_000;
+const EVENTS_PER_TIMEOUT_CHECK = 1000;
+
+const NANOSECONDS_PER_SECOND = 1e9;
+
+export class RunGuard {
+  readonly #request: SimulateRequest;
+  readonly #lines: LineTracker;
+  readonly #errors: ErrorTracker;
+  readonly #onStop: (stopped: StoppedRun) => void;
+  readonly #startedAtMs = performance.now();
+  readonly #events: TraceEvent[] = [];
+  #notSupportedCount = 0;
+  #stopError: Error | null = null;
+
+  // Both counters reset on every trace event, because an event shows that the code is making progress.
+  readonly #steps = new StallDetector(MAX_STEPS_BETWEEN_EVENTS);
+  readonly #caughtErrors = new StallDetector(MAX_CAUGHT_ERRORS_BETWEEN_EVENTS);
+  #hasLooped = false;
+  readonly #iterationsByLine: Uint32Array;
+
+  /** @param onStop is called before the guard throws, because the user's code may catch the exception */
+  constructor(
+    request: SimulateRequest,
+    lines: LineTracker,
+    errors: ErrorTracker,
+    onStop: (stopped: StoppedRun) => void,
+  ) {
+    this.#request = request;
+    this.#lines = lines;
+    this.#errors = errors;
+    this.#onStop = onStop;
+    this.#iterationsByLine = new Uint32Array(request.code.split("\n").length + 1);
+  }
+
+  countLoopIteration(line: number): void {
+    const iterations = (this.#iterationsByLine[line] ?? 0) + 1;
+    this.#iterationsByLine[line] = iterations;
+    this.#hasLooped = true;
+    if (!this.#steps.observe(this.#events.length, 1)) return;
+    const [headline, because] = explainStop({ kind: "loop", line, iterations });
+    this.#stop(createStoppedRun(headline, because, line));
+  }
+
+  /** Counts a call as a step. This catches endless async recursion, which never overflows the stack. */
+  countCall(line: number): void {
+    if (!this.#steps.observe(this.#events.length, 1)) return;
+    const [headline, because] = explainStop({ kind: "calls", line, steps: MAX_STEPS_BETWEEN_EVENTS });
+    this.#stop(createStoppedRun(headline, because, line));
+  }
+
+  countCaughtError(error: unknown): void {
+    if (!this.#caughtErrors.observe(this.#events.length, 1)) return;
+    this.#stopAtNote(this.#errors.explainRetried(error));
+  }
+
+  countEvent(event: TraceEvent): void {
+    this.#events.push(event);
+    if (this.#hasLooped) this.#iterationsByLine.fill(0);
+    this.#hasLooped = false;
+    if (event.kind === "send" && !involvesClient(event) && bodyField(event, "code") === NOT_SUPPORTED) {
+      this.#notSupportedCount += 1;
+      if (this.#notSupportedCount >= MAX_NOT_SUPPORTED_REPLIES) this.#stopForMissingHandler(event);
+    }
+    if (this.#hasTimedOut()) this.#stopForTraffic("The run took too long.");
+    if (this.#isStorm(event.at / NANOSECONDS_PER_SECOND))
+      this.#stopForTraffic("The nodes send too many messages.");
+  }
+
+  /** Stops the run without a verdict, because the failure would say nothing about the node. */
+  stopForMissingFeature(error: Error): never {
+    this.#stop(explainMissingFeature(error));
+  }
+
+  /**
+   * Stops the run and reports the missing handler. A node that retries on every error would otherwise resend
+   * the unsupported request forever.
+   */
+  #stopForMissingHandler(error: SendEvent): never {
+    this.#stopAtNote(this.#errors.stormNote);
+    const request = Journal.of(runOfEvents(this.#events)).requestOf(error);
+    this.#stop(
+      createStoppedRun(
+        `${error.src} has no handler for “${request && bodyField(request, "type")}”.`,
+        `${this.#notSupportedCount} requests failed with this kind of error.${this.#citeSender(request?.id)} Add a handler with node.on.`,
+      ),
+    );
+  }
+
+  #stopForTraffic(headline: string): never {
+    // If the code caught the stop error and continued, rethrow it instead of explaining the storm again on
+    // every event.
+    if (this.#stopError !== null) throw this.#stopError;
+    // A handler that throws makes its peers retry, so the error is the better explanation.
+    this.#stopAtNote(this.#errors.stormNote);
+    const run = runOfEvents(this.#events);
+    const messages = [...run.messages.values()];
+    const [finding] = explainStorm(run);
+    const story = finding && renderFinding(finding, chooseWording(this.#request)).story;
+    const guilty = story?.steps.find(({ isGuilty }) => isGuilty)?.message;
+    const messageId = guilty ?? messages.findLast((message) => !involvesClient(message))?.id;
+    const simulatedSeconds = (this.#events.at(-1)?.at ?? 0) / NANOSECONDS_PER_SECOND;
+    const progress = `Stopped after ${simulatedSeconds.toFixed(1)} simulated seconds and ${messages.length} messages.`;
+    const because = `${story?.because ?? ""} ${progress}${this.#citeSender(messageId)}`;
+    this.#stop(createStoppedRun(headline, because.trimStart()));
+  }
+
+  /**
+   * Returns a sentence that cites the line that sent the message. The editor does not mark the line, because
+   * the bug is usually elsewhere.
+   */
+  #citeSender(messageId: number | undefined): string {
+    const line = messageId === undefined ? null : this.#lines.getCallingLine(messageId);
+    return line === null ? "" : ` One of them came from line ${line}.`;
+  }
+
+  #isStorm(simulatedSeconds: number): boolean {
+    const maxEvents = this.#request.isGrading
+      ? MAX_EVENTS.grading
+      : Math.min(MAX_EVENTS.shortRun, MAX_EVENTS_PER_SIMULATED_SECOND * (1 + simulatedSeconds));
+    return this.#events.length >= maxEvents;
+  }
+
+  #hasTimedOut(): boolean {
+    if (this.#request.isGrading || this.#events.length % EVENTS_PER_TIMEOUT_CHECK !== 0) return false;
+    return performance.now() - this.#startedAtMs > SHORT_RUN_TIMEOUT_MS;
+  }
+
+  #stopAtNote(note: LineNote | null): void {
+    if (note !== null) this.#stop(createCodeErrorRun(note));
+  }
+
+  #stop(stopped: StoppedRun): never {
+    this.#stopError = new Error(stopped.headline);
+    this.#onStop(stopped);
+    throw this.#stopError;
+  }
+}
