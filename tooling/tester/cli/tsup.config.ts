@@ -35,7 +35,7 @@ const commandLine: Options = {
   // The command line, its threads and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
-    "guest-worker": "src/start-guest-worker.ts",
+    "simulation-worker": "src/start-simulation-worker.ts",
     "process-thread": "src/run/process-thread.ts",
     "watchdog-thread": "src/process/watchdog-thread.ts",
     launcher: "src/program/launcher.ts",

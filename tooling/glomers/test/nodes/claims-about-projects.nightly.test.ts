@@ -98,7 +98,7 @@ async function verifySweep(subject: Subject, range: Partial<SweepRange>, firstSe
 
 async function loadSubject(subject: Subject): Promise<ResolvedSubject> {
   const loaded = await resolveSubject(subject, import.meta.dirname);
-  if (loaded.kind === "guest") onTestFinished(() => loaded.pool.takeIdleWorker()?.end());
+  if (loaded.kind === "module") onTestFinished(() => loaded.pool.takeIdleWorker()?.end());
   return loaded;
 }
 

@@ -53,9 +53,9 @@ const goProject = layOutNode("chatter.go", folder);
 const pythonNode = join(layOutNode("chatter.py", folder), "chatter.py");
 const rustProject = layOutNode("chatter.rs", folder);
 
-const PROCESS_GUESTS = ["python", "rust"];
+const PROCESS_LANGUAGES = ["python", "rust"];
 
-const GUESTS: Readonly<Record<string, (load: Load) => string[]>> = {
+const PROGRAMS: Readonly<Record<string, (load: Load) => string[]>> = {
   go: ({ rounds, size }) => [goProject, "--", `${rounds}`, `${size}`],
   javascript: ({ rounds, size }) => [locateNode("chatter.mjs"), "--", `${rounds}`, `${size}`],
   python: ({ rounds, size, wakeups = 0 }) => [pythonNode, "--", `${rounds}`, `${size}`, `${wakeups}`],
@@ -77,7 +77,7 @@ function measure(name: string, program: readonly string[]) {
   const { measures } = JSON.parse(stdout).tests[0];
   const cpuSeconds = (all.user + all.system - main.user - main.system) / 1e6;
   return {
-    seconds: PROCESS_GUESTS.includes(name) ? (performance.now() - startMs) / 1e3 : cpuSeconds,
+    seconds: PROCESS_LANGUAGES.includes(name) ? (performance.now() - startMs) / 1e3 : cpuSeconds,
     messages: Number(measures["server messages"]),
     megabytes: Number(measures["server bytes"]) / 2 ** 20,
   };
@@ -88,10 +88,10 @@ function formatRounded(figure: number): string {
 }
 
 const names = process.argv.slice(2);
-for (const [name, listArguments] of Object.entries(GUESTS)) {
+for (const [name, listArguments] of Object.entries(PROGRAMS)) {
   if (names.length > 0 && !names.includes(name)) continue;
   // Discard the first run, which includes the self-test and Cargo's build.
-  if (PROCESS_GUESTS.includes(name)) measure(name, listArguments(LIGHT));
+  if (PROCESS_LANGUAGES.includes(name)) measure(name, listArguments(LIGHT));
   const light = measure(name, listArguments(LIGHT));
   const extrapolate = (load: Load, quantity: "messages" | "megabytes"): string => {
     const heavy = measure(name, listArguments(load));
@@ -99,7 +99,7 @@ for (const [name, listArguments] of Object.entries(GUESTS)) {
     return `${formatRounded(perSecond * REAL_RUN_SECONDS)} ${quantity}`;
   };
   const figures = [extrapolate(MANY_MESSAGES, "messages"), extrapolate(LARGE_MESSAGES, "megabytes")];
-  if (PROCESS_GUESTS.includes(name)) {
+  if (PROCESS_LANGUAGES.includes(name)) {
     const seconds = measure(name, listArguments(MANY_TIMERS)).seconds - light.seconds;
     const timers = (MANY_TIMERS.wakeups ?? 0) * NODE_SECONDS;
     figures.push(`${formatRounded(timers / seconds)} timers a second`);

@@ -4,10 +4,10 @@ import { copyFileSync } from "node:fs";
 import { copyFolder } from "@gossip-glomers/config/stray-files";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 
-const GUESTS = "node_modules/@gossip-glomers/host/dist";
+const PROGRAMS = "node_modules/@gossip-glomers/host/dist";
 
 copyFolder(TEMPLATES_DIRECTORY, "dist/templates");
-copyFolder(`${GUESTS}/go/instrumenter`, "dist/instrumenter");
-copyFolder(`${GUESTS}/python/runner`, "dist/runner");
-copyFolder(`${GUESTS}/rust/shim`, "dist/shim");
+copyFolder(`${PROGRAMS}/go/instrumenter`, "dist/instrumenter");
+copyFolder(`${PROGRAMS}/python/runner`, "dist/runner");
+copyFolder(`${PROGRAMS}/rust/shim`, "dist/shim");
 copyFileSync("src/program/find/config/glomers.schema.json", "dist/glomers.schema.json");

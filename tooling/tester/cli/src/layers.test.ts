@@ -26,8 +26,8 @@ const LAYERS = [
   "maelstrom",
   "doctor",
   "commands",
-  "guest-worker.ts",
-  "start-guest-worker.ts",
+  "simulation-worker.ts",
+  "start-simulation-worker.ts",
   "main.ts",
   "bin.ts",
 ];

@@ -1,5 +1,5 @@
 /** The runner's state that persists between rounds of `--watch`. */
-import { type GuestPool, GuestWorker, type WorkerOptions } from "@gossip-glomers/host/node";
+import { SimulationWorker, type WorkerOptions, type WorkerPool } from "@gossip-glomers/host/node";
 
 export class WatchSession {
   /**
@@ -20,8 +20,8 @@ export class WatchSession {
   /** Registers a run's folder with the watcher, so that a later round may replace it. */
   readonly claimRun: (folder: string) => void;
 
-  #worker: GuestWorker | null = null;
-  #borrower: GuestPool | null = null;
+  #worker: SimulationWorker | null = null;
+  #borrower: WorkerPool | null = null;
 
   constructor(claimRun: (folder: string) => void) {
     this.claimRun = claimRun;
@@ -31,14 +31,14 @@ export class WatchSession {
    * Returns a worker. Reuses an earlier round's worker if possible, because V8 has already optimized the
    * simulator there.
    */
-  getWorker(options: WorkerOptions): GuestWorker {
+  getWorker(options: WorkerOptions): SimulationWorker {
     this.reclaimWorker();
-    if (this.#worker === null || this.#worker.hasEnded) this.#worker = new GuestWorker(options);
+    if (this.#worker === null || this.#worker.hasEnded) this.#worker = new SimulationWorker(options);
     return this.#worker;
   }
 
   /** Notes that the worker now belongs to a pool. */
-  lendWorker(pool: GuestPool): void {
+  lendWorker(pool: WorkerPool): void {
     this.#worker = null;
     this.#borrower = pool;
   }

@@ -230,6 +230,6 @@ async function chooseTimeNote(
   isBrief: boolean,
   context: Context,
 ): Promise<string | null> {
-  if (subject.kind === "guest") return isBrief ? null : REAL_TIME_NOTE;
+  if (subject.kind === "module") return isBrief ? null : REAL_TIME_NOTE;
   return exitCodeForOutcome(outcome) === exitCode.valid ? null : offerVirtualTime(options.subject, context);
 }

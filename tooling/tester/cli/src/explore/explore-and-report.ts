@@ -13,13 +13,13 @@ import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import type { Program } from "../program/program.ts";
-import type { ExploreProgress, ExploreResult } from "../run/guest-jobs.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import { exploreGuests } from "../run/run-guests.ts";
+import { exploreInWorker } from "../run/run-on-worker.ts";
 import { defersSourceLines, loadFallbackIfNeeded, runTest } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { isPreemptible, withSubjectDefaults } from "../run/test.ts";
+import type { ExploreProgress, ExploreResult } from "../run/worker-jobs.ts";
 import { chooseBudget } from "../shrink/budget.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
@@ -89,10 +89,10 @@ export async function exploreAndReport(
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
   // Reuse the baseline's subject, because that run may have switched to the subject's `fallback`.
-  let guest = baseline.subject.kind === "guest" ? baseline.subject : subject;
+  let guest = baseline.subject.kind === "module" ? baseline.subject : subject;
   function explore() {
     const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(guest) };
-    return exploreGuests(guest, config, limits, showProgress);
+    return exploreInWorker(guest, config, limits, showProgress);
   }
   let result = await explore();
   // Another order may be the first to make an unsupported call.

@@ -11,8 +11,8 @@
 import { hasEndedInStorm, hasUnfiredFault, type RunOutcome, type TestOptions } from "@gossip-glomers/engine";
 import { seconds } from "@gossip-glomers/simulator";
 import { failureCause } from "../run/cause.ts";
-import type { ExploreLimits, ExploreProgress, ExploreResult } from "../run/guest-jobs.ts";
 import type { RunControls } from "../run/run-test.ts";
+import type { ExploreLimits, ExploreProgress, ExploreResult } from "../run/worker-jobs.ts";
 import { getScript } from "../shrink/changes.ts";
 import { Schedule } from "./schedule.ts";
 import { StateSet } from "./state-set.ts";

@@ -9,11 +9,11 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { InvalidValue, OptionError, type Subject } from "@gossip-glomers/engine";
 import {
-  GuestPool,
-  GuestWorker,
   type PoolOptions,
-  readGuestLimits,
+  readWorkerLimits,
+  SimulationWorker,
   type WorkerOptions,
+  WorkerPool,
 } from "@gossip-glomers/host/node";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { WatchSession } from "../cli/watch-session.ts";
@@ -25,12 +25,12 @@ import type { ResolvedSubject } from "./resolved-subject.ts";
 import { restoreLibrary } from "./restore-library.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectLanguage, detectRuntime } from "./runtimes/detect.ts";
-import type { ResolvedGuest, Runtime } from "./runtimes/runtime.ts";
+import type { ResolvedModule, Runtime } from "./runtimes/runtime.ts";
 import { createSelfTestRunner } from "./self-test.ts";
 
 /** The bundled worker. Tests run this file from source, so they need the path into `dist`. */
 const WORKER_URL = new URL(
-  import.meta.url.endsWith(".ts") ? "../../dist/guest-worker.js" : "./guest-worker.js",
+  import.meta.url.endsWith(".ts") ? "../../dist/simulation-worker.js" : "./simulation-worker.js",
   import.meta.url,
 );
 
@@ -60,18 +60,18 @@ export async function resolveSubject(
   const { showProgress = printProgress } = controls;
   const options = { directory, env, controls, notify: printNotice, showProgress, runSelfTest };
 
-  function startWorker(runtime: Runtime): GuestWorker | undefined {
+  function startWorker(runtime: Runtime): SimulationWorker | undefined {
     // A pool that shares workers picks its own.
     if (poolOptions.sharesWorkers === true) return undefined;
     const idle = keepsWorker ? watch.getWorker(workerOptions) : runtime.takeIdleWorker?.(workerOptions, env);
-    return idle ?? new GuestWorker(workerOptions);
+    return idle ?? new SimulationWorker(workerOptions);
   }
 
-  async function load(runtime: Runtime, started?: GuestWorker): Promise<ResolvedGuest> {
+  async function load(runtime: Runtime, started?: SimulationWorker): Promise<ResolvedModule> {
     // Start the worker before the build, so that the two overlap. Starting a worker takes about as long as a
     // JavaScript build or a cached Go build.
-    let worker: GuestWorker | undefined = started ?? startWorker(runtime);
-    function releaseWorker(): GuestWorker | undefined {
+    let worker: SimulationWorker | undefined = started ?? startWorker(runtime);
+    function releaseWorker(): SimulationWorker | undefined {
       const released = worker;
       worker = undefined;
       return released;
@@ -81,14 +81,14 @@ export async function resolveSubject(
     try {
       const guest = { subject, path, signal: controls.signal };
       const program = await runtime.build(guest, options);
-      const loadBuilt = async (): Promise<ResolvedGuest> => {
-        const pool = await GuestPool.create(
+      const loadBuilt = async (): Promise<ResolvedModule> => {
+        const pool = await WorkerPool.create(
           { ...workerOptions, ...poolOptions, program: { ...program, env } },
           worker,
         );
         releaseWorker();
         watch?.lendWorker(pool);
-        return { kind: "guest", pool, runtime };
+        return { kind: "module", pool, runtime };
       };
       const loader = { guest, options, workerOptions, loadBuilt, loadAs, warn: printWarning };
       return await (runtime.load?.(program, loader) ?? loadBuilt());
@@ -106,7 +106,7 @@ export async function resolveSubject(
 }
 
 export function getWorkerOptions(directory: string): WorkerOptions {
-  return { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
+  return { url: WORKER_URL, directory, limits: readWorkerLimits(process.env) };
 }
 
 function printWarning(text: string): void {

@@ -1,10 +1,10 @@
 import type { Server } from "@gossip-glomers/engine";
 import type { SourceRoot } from "@gossip-glomers/host/node";
 import type { Executable } from "./executable.ts";
-import type { ResolvedGuest } from "./runtimes/runtime.ts";
+import type { ResolvedModule } from "./runtimes/runtime.ts";
 
 /** A resolved `--bin` or `--module`: an executable with an absolute path, or a guest with its workers. */
-export type ResolvedSubject = ({ readonly kind: "bin" } & Executable) | ResolvedGuest;
+export type ResolvedSubject = ({ readonly kind: "bin" } & Executable) | ResolvedModule;
 
 /**
  * A server function from `simulate` or `demo`. It runs in this thread, because functions cannot be sent to a

@@ -1,17 +1,17 @@
 /** Runs a guest's self-test in a worker, so that it can be stopped if it hangs. */
 import { parseTestArguments } from "@gossip-glomers/engine";
 import {
-  GuestPool,
-  type GuestProgram,
+  type LoadableProgram,
   type RunSelfTest,
   SELF_TEST_ARGUMENTS,
   type WorkerOptions,
+  WorkerPool,
 } from "@gossip-glomers/host/node";
 import type { TraceEvent } from "@gossip-glomers/trace";
 
-export function createSelfTestRunner(workerOptions: WorkerOptions): RunSelfTest<GuestProgram> {
+export function createSelfTestRunner(workerOptions: WorkerOptions): RunSelfTest<LoadableProgram> {
   return async (program) => {
-    const pool = await GuestPool.create({ ...workerOptions, program });
+    const pool = await WorkerPool.create({ ...workerOptions, program });
     const job = { kind: "run", options: parseTestArguments(SELF_TEST_ARGUMENTS, []), seed: 1 };
     const events: TraceEvent[] = [];
     try {

@@ -114,7 +114,7 @@ function listErrorKinds({ outcome }: CompletedRun): readonly string[] {
 }
 
 function failsOnlyForRace({ subject, outcome }: CompletedRun): boolean {
-  const detectsRaces = subject.kind === "guest" && subject.runtime.detectsRaces;
+  const detectsRaces = subject.kind === "module" && subject.runtime.detectsRaces;
   if (!detectsRaces || outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
   const errors = outcome.judged.findings.filter(({ severity }) => severity === "error");
   return errors.length > 0 && errors.every(({ kind }) => kind === "data-race");

@@ -7,7 +7,7 @@ import type { CompletedRun } from "./run-test.ts";
  * @param store - the run's folder, as the user would type it
  */
 export function findLogs({ subject, options, outcome }: CompletedRun, store: string): string | undefined {
-  if (subject.kind !== "guest" || !subject.runtime.hasConsole) return undefined;
+  if (subject.kind !== "module" || !subject.runtime.hasConsole) return undefined;
   const hasPrinted = outcome.events.some(
     (event) => event.kind === "log" && options.nodes.includes(event.node),
   );

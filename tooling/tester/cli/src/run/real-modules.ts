@@ -8,7 +8,7 @@ export const REAL_MODULES_KIND = "real-modules";
 
 /** Returns a caveat if the real modules may have caused the run's failure. */
 export function warnOfRealModules({ subject, outcome }: CompletedRun): string | null {
-  if (subject.kind !== "guest" || subject.realTimeNeed === undefined) return null;
+  if (subject.kind !== "module" || subject.realTimeNeed === undefined) return null;
   if (!hasFailed(getStatus(outcome))) return null;
   const reason = escapeControls(subject.realTimeNeed.reason);
   return `${reason} So the nodes had real files instead of a simulated disk, and some calls may have followed the real clock. That may have caused this failure. ${REAL_TIME_ADVICE}`;
@@ -16,6 +16,6 @@ export function warnOfRealModules({ subject, outcome }: CompletedRun): string | 
 
 /** Whether `excuseRealIo` withdrew the run's verdict. It then has no failure to shrink. */
 export function isExcused({ subject, outcome }: CompletedRun): boolean {
-  if (subject.kind !== "guest" || !subject.runtime.mayHideRealIo) return false;
+  if (subject.kind !== "module" || !subject.runtime.mayHideRealIo) return false;
   return outcome.kind === "crashed" && outcome.realTimeNeed?.cause === "lack";
 }

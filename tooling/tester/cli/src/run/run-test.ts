@@ -33,12 +33,12 @@ import { getCliName } from "../cli/cli-name.ts";
 import { watchRun } from "../process/watchdog.ts";
 import { type Executable, toHostOptions } from "../program/executable.ts";
 import type { FunctionSubject, TestSubject } from "../program/resolved-subject.ts";
-import type { ResolvedGuest, SourceLines } from "../program/runtimes/runtime.ts";
+import type { ResolvedModule, SourceLines } from "../program/runtimes/runtime.ts";
 import { enterScratchFolders } from "../program/scratch-folders.ts";
 import { copySourceLines, countCitedEvents, needsAllLines } from "./cited-lines.ts";
 import type { BaseRunConfig, Execution } from "./execution.ts";
 import { LoadMonitor } from "./machine-load.ts";
-import { runGuests } from "./run-guests.ts";
+import { runOnWorker } from "./run-on-worker.ts";
 import { Semaphore } from "./semaphore.ts";
 import { type Test, vary, withSubjectDefaults } from "./test.ts";
 
@@ -98,8 +98,8 @@ export async function runForVerdict(given: Test, controls: RunControls = {}): Pr
 export async function loadFallbackIfNeeded(
   subject: TestSubject,
   outcome: RunOutcome,
-): Promise<ResolvedGuest | null> {
-  if (subject.kind !== "guest" || outcome.kind !== "crashed") return null;
+): Promise<ResolvedModule | null> {
+  if (subject.kind !== "module" || outcome.kind !== "crashed") return null;
   const need = outcome.realTimeNeed;
   if (need?.cause !== "lack" || subject.loadFallback === undefined) return null;
   return subject.loadFallback(need);
@@ -108,7 +108,7 @@ export async function loadFallbackIfNeeded(
 /** Withdraws the verdict of a failed run if a node used real I/O, and a wait for it can explain the failure. */
 export async function excuseRealIo(run: CompletedRun, controls: RunControls): Promise<CompletedRun> {
   const { subject, outcome } = run;
-  if (subject.kind !== "guest" || !subject.runtime.mayHideRealIo) return run;
+  if (subject.kind !== "module" || !subject.runtime.mayHideRealIo) return run;
   const isSuspect =
     outcome.kind === "crashed"
       ? outcome.hasSetupFailed === true
@@ -145,7 +145,7 @@ export function defersSourceLines(subject: TestSubject): boolean {
 }
 
 function chooseSourceLines(subject: TestSubject): SourceLines {
-  if (subject.kind === "guest") return subject.runtime.chooseSourceLines(subject.pool.program);
+  if (subject.kind === "module") return subject.runtime.chooseSourceLines(subject.pool.program);
   return subject.kind === "function" ? "on repeat" : "always";
 }
 
@@ -199,7 +199,7 @@ export async function repeatForSourceLines(
 
 function hasSource(subject: TestSubject): boolean {
   if (subject.kind === "function") return subject.sourceRoot !== undefined;
-  return subject.kind === "guest" && subject.pool.sources.length > 0;
+  return subject.kind === "module" && subject.pool.sources.length > 0;
 }
 
 function dropSourceLine(event: TraceEvent): TraceEvent {
@@ -229,16 +229,19 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
       return runProcesses(subject, config);
     case "function":
       return runFunction(subject, config);
-    case "guest": {
+    case "module": {
       // Only a worker can detect a node's real I/O.
       const mayMove =
         config.stopsAtRealIo !== true && subject.runtime.mayRunInThisThread?.(subject.pool.program);
-      return mayMove && isBeingDebugged() ? runUnderDebugger(subject, config) : runGuests(subject, config);
+      return mayMove && isBeingDebugged() ? runUnderDebugger(subject, config) : runOnWorker(subject, config);
     }
   }
 }
 
-async function runUnderDebugger({ pool, runtime }: ResolvedGuest, config: BaseRunConfig): Promise<Execution> {
+async function runUnderDebugger(
+  { pool, runtime }: ResolvedModule,
+  config: BaseRunConfig,
+): Promise<Execution> {
   const { runInThisThread } = await import("@gossip-glomers/host/server");
   const release = await debuggedThread.acquire(1);
   const { mayShareState } = runtime;

@@ -15,7 +15,7 @@ import {
   showsException,
 } from "@gossip-glomers/diagnostics";
 import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
-import { digestRun, type GuestPool, type RecordingRequest, readSource } from "@gossip-glomers/host/node";
+import { digestRun, type RecordingRequest, readSource, type WorkerPool } from "@gossip-glomers/host/node";
 import {
   annotateExecutions,
   isAboutValue,
@@ -25,12 +25,12 @@ import {
 } from "@gossip-glomers/report";
 import { type Execution, type Run, type RunCode, runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
 import { listSecrets } from "@gossip-glomers/trace/store";
-import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
+import type { ResolvedModule } from "../program/runtimes/runtime.ts";
 import { writeCodeFile } from "../store/code-file.ts";
-import type { JobSummary, RecordJob } from "./guest-jobs.ts";
 import { maskCode } from "./mask-code.ts";
 import type { CompletedRun } from "./run-test.ts";
 import type { TestCase } from "./test.ts";
+import type { JobSummary, RecordJob } from "./worker-jobs.ts";
 
 const IGNORE_REPORTS = { onEvent() {}, onNote() {}, mutesOutput: true };
 
@@ -69,7 +69,7 @@ async function collectCode(
   signal: AbortSignal,
 ): Promise<RunCode | null> {
   const { subject } = completed;
-  if (subject.kind !== "guest" || subject.pool.sources.length === 0 || failure === null) return null;
+  if (subject.kind !== "module" || subject.pool.sources.length === 0 || failure === null) return null;
   const { pool } = subject;
   const recorded = failure.isWorthRepeating ? await recordStory(subject, completed, failure, signal) : [];
   const code = { sources: pool.selectSources(listNamedFiles(failure, recorded)), executions: recorded };
@@ -132,7 +132,7 @@ function isFailedStart(event: TraceEvent): boolean {
 }
 
 async function recordStory(
-  { pool, runtime }: ResolvedGuest,
+  { pool, runtime }: ResolvedModule,
   test: TestCase,
   failure: Failure,
   signal: AbortSignal,
@@ -147,7 +147,7 @@ async function recordStory(
 }
 
 async function record(
-  pool: GuestPool,
+  pool: WorkerPool,
   { options, seed }: TestCase,
   request: RecordingRequest,
   signal: AbortSignal,

@@ -59,5 +59,5 @@ export function withSubjectDefaults(test: Test): Test {
 
 /** Whether the subject has goroutines or threads, to which `--preempt` applies. */
 export function isPreemptible(subject: TestSubject): boolean {
-  return subject.kind === "guest" && subject.runtime.isPreemptible;
+  return subject.kind === "module" && subject.runtime.isPreemptible;
 }

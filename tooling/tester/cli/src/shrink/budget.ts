@@ -31,7 +31,7 @@ export function chooseBudget(subject: TestSubject, seconds: number | null, failu
   // Slower languages get fewer events. A message causes two, so this allows half of the traffic that the
   // runtime simulates in 30 s, and leaves the other half of that time for judging the runs.
   const events =
-    subject.kind === "guest" ? Math.min(MAX_EVENTS, subject.runtime.budget.messages) : MAX_EVENTS;
+    subject.kind === "module" ? Math.min(MAX_EVENTS, subject.runtime.budget.messages) : MAX_EVENTS;
   return { ms: (BACKSTOP_SECONDS * 1000) / failureCount, events: events / failureCount };
 }
 

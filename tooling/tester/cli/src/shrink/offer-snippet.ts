@@ -44,7 +44,7 @@ export async function offerSnippet(
   { directory, interruption }: Context,
 ): Promise<readonly string[]> {
   const { subject, folder } = run;
-  if (subject.kind !== "guest" || subject.runtime.isServer !== true) return [];
+  if (subject.kind !== "module" || subject.runtime.isServer !== true) return [];
   // Only the test gets aimed kills. It needs just the same kind of failure, whereas the report must keep its cause.
   const failsAlike = (outcome: RunOutcome): boolean => failureCause(outcome) === failureCause(run.outcome);
   const trials = new Trials(failsAlike, run, budget, { signal: interruption.signal });

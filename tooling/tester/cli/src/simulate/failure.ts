@@ -38,7 +38,7 @@ interface Notes {
 export async function createSimulationError(result: CompletedRun, notes: Notes = {}): Promise<Error> {
   const folder = tryToStore(result);
   if (folder !== null) await saveCode(result, folder, new AbortController().signal);
-  const code = folder !== null && result.subject.kind === "guest" ? readCodeFile(folder) : null;
+  const code = folder !== null && result.subject.kind === "module" ? readCodeFile(folder) : null;
   const [headline, ...evidence] = explainFailure(result, code);
   const paragraphs = [headline, notes.lead, ...evidence, notes.closing, describeSeed(result, folder)];
   const text = paragraphs.filter((paragraph) => paragraph !== undefined && paragraph !== "").join("\n\n");
@@ -120,7 +120,7 @@ function canShrink(run: CompletedRun): boolean {
   const { subject, options, outcome } = run;
   const hasStarted = outcome.events.some(({ kind }) => kind === "op");
   const isRandom = !hasOperations(options.script);
-  return subject.kind === "guest" && hasStarted && isRandom && failureCause(outcome) !== null;
+  return subject.kind === "module" && hasStarted && isRandom && failureCause(outcome) !== null;
 }
 
 /** The test may have passed a workload or invariants as objects. Only the user knows which files export them. */

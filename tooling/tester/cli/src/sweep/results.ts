@@ -3,9 +3,9 @@
 import { getTraits } from "@gossip-glomers/diagnostics";
 import { getStatus, type RunOutcome, readReportedMetrics, type Workload } from "@gossip-glomers/engine";
 import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
-import type { PassedRun } from "../run/guest-jobs.ts";
 import { type CompletedRun, excuseRealIo } from "../run/run-test.ts";
 import { measureService } from "../run/service.ts";
+import type { PassedRun } from "../run/worker-jobs.ts";
 import { measureLongestPause } from "./short-endings.ts";
 import { type SweepWarning, Tally } from "./tally.ts";
 

@@ -4,11 +4,10 @@ import { buildTestCommand, getStatus, type TestOptions } from "@gossip-glomers/e
 import { SpooledLogs } from "@gossip-glomers/trace/store";
 import { getCliName } from "../cli/cli-name.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
-import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
+import type { ResolvedModule } from "../program/runtimes/runtime.ts";
 import { sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
-import type { PassedRun } from "../run/guest-jobs.ts";
-import { screenGuests } from "../run/run-guests.ts";
+import { screenInWorker } from "../run/run-on-worker.ts";
 import {
   type CompletedRun,
   excuseRealIo,
@@ -18,6 +17,7 @@ import {
   withSourceLines,
 } from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
+import type { PassedRun } from "../run/worker-jobs.ts";
 import { delayOptimization } from "./delay-optimization.ts";
 import { isMerelyUnavailable } from "./results.ts";
 import { type Ending, ShortEndings } from "./short-endings.ts";
@@ -97,7 +97,7 @@ export async function runSeeds(
   const unreported = new Map<number, CompletedRun>();
 
   async function screenAs(
-    guest: ResolvedGuest,
+    guest: ResolvedModule,
     { options, seed }: TestCase,
     cancellation: AbortSignal,
   ): Promise<RunResult> {
@@ -107,7 +107,7 @@ export async function runSeeds(
     const controls = { again, omitsSourceLines, signal: AbortSignal.any([signal, cancellation]) };
     const longLogs = new SpooledLogs();
     const writeLogFile = longLogs.append.bind(longLogs);
-    const result = await screenGuests(guest, { ...test, ...controls, writeLogFile });
+    const result = await screenInWorker(guest, { ...test, ...controls, writeLogFile });
     if (!("outcome" in result)) {
       longLogs.discard();
       return { options, seed, ...result, again };

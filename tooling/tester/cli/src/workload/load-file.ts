@@ -23,7 +23,7 @@ import {
   type Workload,
   WorkloadError,
 } from "@gossip-glomers/engine/data";
-import { findProgramFolder, readGuestLimits } from "@gossip-glomers/host/node";
+import { findProgramFolder, readWorkerLimits } from "@gossip-glomers/host/node";
 import {
   compileTypeScript,
   followCompilerMap,
@@ -50,7 +50,7 @@ export function loadWorkloadFile(
   if (!isRegularFile(path)) {
     throw new OptionError(`Failed to validate "-w ${file}": Must be a file that exists, and ${path} is not`);
   }
-  if (onEndlessLoop !== null) watchWorkloads(readGuestLimits(process.env).stepSeconds, onEndlessLoop);
+  if (onEndlessLoop !== null) watchWorkloads(readWorkerLimits(process.env).stepSeconds, onEndlessLoop);
   const sources = new Sources(directory);
   const locate = sources.createLocate(path);
   let exports: unknown;
@@ -81,7 +81,7 @@ export function loadInvariantsFile(
   sources: Sources,
   onEndlessLoop: EndlessLoopHandler | null,
 ): unknown {
-  if (onEndlessLoop !== null) watchWorkloads(readGuestLimits(process.env).stepSeconds, onEndlessLoop);
+  if (onEndlessLoop !== null) watchWorkloads(readWorkerLimits(process.env).stepSeconds, onEndlessLoop);
   const role = "invariants file";
   try {
     return new ModuleLoader(path, sources, role).load(path);

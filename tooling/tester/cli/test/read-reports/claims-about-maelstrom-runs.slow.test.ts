@@ -116,7 +116,7 @@ test.each(["timer", "one-timer", "quiet-timer", "request", "peer", "unknown-vari
   async (cause) => {
     const file = fixture("exits-midway.mjs");
     const subject = await resolveSubject({ kind: "module", file, args: [cause] }, import.meta.dirname);
-    if (subject.kind === "guest") onTestFinished(() => subject.pool.takeIdleWorker()?.end());
+    if (subject.kind === "module") onTestFinished(() => subject.pool.takeIdleWorker()?.end());
     for (const seed of SEEDS) {
       verifyReducedRun("broadcast", await simulate(subject, `-w broadcast ${PARTITIONS}`, seed));
       const [crash, ...others] = verifyReducedRun("broadcast", await simulate(subject, "-w broadcast", seed));

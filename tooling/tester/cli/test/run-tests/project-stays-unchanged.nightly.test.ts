@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createUserProject, GUESTS, listSuccesses, RUBY_NODE } from "../utils/destructive-nodes.ts";
+import { createUserProject, listSuccesses, PROGRAMS, RUBY_NODE } from "../utils/destructive-nodes.ts";
 import { glomersInChild, readStoredText, scriptOperations } from "../utils/glomers.ts";
 
 const TEST = "test -w echo --node-count 1 --seed 1";
 const ONE_REQUEST = scriptOperations('n0 echo "hello"');
 
-describe.each([...GUESTS, RUBY_NODE])("$name", (node) => {
+describe.each([...PROGRAMS, RUBY_NODE])("$name", (node) => {
   // A wrong node keeps the official test short. It moves to real time if virtual time refused a call.
   test.runIf(node.isTestable)("leaves the project unchanged under challenges", async () => {
     const project = createUserProject(node);
@@ -27,7 +27,7 @@ describe.each([...GUESTS, RUBY_NODE])("$name", (node) => {
   });
 });
 
-const [, JAVASCRIPT, , , , PYTHON] = GUESTS;
+const [, JAVASCRIPT, , , , PYTHON] = PROGRAMS;
 
 describe.each([
   { node: PYTHON, flags: [] },

@@ -5,7 +5,7 @@ import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test, vi } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
-import { createUserProject, GUESTS, listSuccesses, SHELL_VARIABLES } from "../utils/destructive-nodes.ts";
+import { createUserProject, listSuccesses, PROGRAMS, SHELL_VARIABLES } from "../utils/destructive-nodes.ts";
 import { readStoredText } from "../utils/glomers.ts";
 
 const SHORT_TEST = "test -w echo --node-count 1 --time-limit 1 --seed 1";
@@ -28,7 +28,7 @@ function readColumn(heading: string): Record<string, string | undefined> {
   return Object.fromEntries(rows.map((cells) => [cells[0], cells[headings.indexOf(heading)]]));
 }
 
-describe.each(GUESTS)("$name", (node) => {
+describe.each(PROGRAMS)("$name", (node) => {
   const stopsAtWrite = node.name === "Python" || node.name === "Rust";
 
   test.runIf(node.isTestable)("reaches what the manual says", async () => {
@@ -94,7 +94,7 @@ describe.each(GUESTS)("$name", (node) => {
   );
 });
 
-test.each(GUESTS.filter(({ files }) => "echo.mjs" in files))(
+test.each(PROGRAMS.filter(({ files }) => "echo.mjs" in files))(
   "simulate leaves the project unchanged, and the test in its folder: $name",
   async (node) => {
     const project = createUserProject(node);

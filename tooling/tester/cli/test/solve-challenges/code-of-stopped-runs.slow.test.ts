@@ -25,7 +25,7 @@ test.each([
 ] as const)("a run stopped at its limit gets $repeats repeats for a $kind finding", async (expected) => {
   const completed = await runUntilMessageLimit();
   const { outcome, subject } = completed;
-  assert(outcome.kind === "judged" && subject.kind === "guest");
+  assert(outcome.kind === "judged" && subject.kind === "module");
   const { run } = outcome.judged;
   const cited = [...run.messages.values()].find(isBetweenNodes);
   assert(cited !== undefined);

@@ -38,9 +38,9 @@ describe.runIf(isSupported)("a Cargo project", () => {
     if (!("subject" in chosen)) throw new Error("The program was not found.");
     const store = join(directory, "store");
     const asProcess = await snapshotInputs(chosen.subject, store, context);
-    const asGuest = await snapshotInputs({ kind: "module", file: ".", args: [] }, store, context);
-    expect(asGuest?.scope).toEqual(asProcess?.scope);
-    expect(asGuest?.processDigest).toEqual(asProcess?.digest ?? "a digest");
+    const asModule = await snapshotInputs({ kind: "module", file: ".", args: [] }, store, context);
+    expect(asModule?.scope).toEqual(asProcess?.scope);
+    expect(asModule?.processDigest).toEqual(asProcess?.digest ?? "a digest");
   });
 
   it("is not run if it does not compile, and shows Cargo's error", async () => {

@@ -139,7 +139,7 @@ export async function verifyProgram(
   const program = lines.length === 0 ? original : join(path, basename(file));
   if (lines.length > 0) writeFileSync(program, [...lines, PROBE].join("\n"));
   const subject = await resolveSubject({ kind: "module", file: program, args }, path);
-  if (subject.kind === "guest") onTestFinished(() => subject.pool.takeIdleWorker()?.end());
+  if (subject.kind === "module") onTestFinished(() => subject.pool.takeIdleWorker()?.end());
 
   const headlines: string[] = [];
   for (const seed of SEEDS) {

@@ -204,7 +204,7 @@ export interface DestructiveNode {
   readonly files: Readonly<Record<string, string>>;
 }
 
-export const GUESTS = [
+export const PROGRAMS = [
   { name: "Go", isTestable: canTest("go"), files: { "main.go": GO, "go.mod": "module echo\n\ngo 1.21\n" } },
   { name: "JavaScript", isTestable: true, files: { "echo.mjs": JAVASCRIPT } },
   { name: "Deno, Bun", isTestable: true, files: { "echo.mjs": `${JAVASCRIPT}\nDeno.cwd();` } },

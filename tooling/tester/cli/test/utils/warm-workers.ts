@@ -4,10 +4,10 @@
  * user's do.
  */
 import {
-  GuestPool,
-  type GuestProgram,
-  type GuestWorker,
+  type LoadableProgram,
+  type SimulationWorker,
   type WorkerOptions,
+  WorkerPool,
 } from "@gossip-glomers/host/node";
 import { GO } from "../../src/program/runtimes/go.ts";
 import { JAVASCRIPT } from "../../src/program/runtimes/javascript.ts";
@@ -16,7 +16,7 @@ import type { Runtime } from "../../src/program/runtimes/runtime.ts";
 import { RUST } from "../../src/program/runtimes/rust.ts";
 import { SERVER } from "../../src/program/runtimes/server.ts";
 
-type Language = GuestProgram["language"];
+type Language = LoadableProgram["language"];
 
 const RUNTIMES: readonly (readonly [Language, Runtime])[] = [
   ["go", GO],
@@ -27,7 +27,7 @@ const RUNTIMES: readonly (readonly [Language, Runtime])[] = [
 ];
 
 /** The latest pool for each kind of worker. */
-const pools = new Map<string, GuestPool>();
+const pools = new Map<string, WorkerPool>();
 
 /**
  * Returns the key for `pools`. It includes the limits and the server's environment variables, because a
@@ -38,14 +38,14 @@ function describeWorker(language: Language, { limits }: WorkerOptions, env: obje
 }
 
 export function keepWorkersWarm(): void {
-  const { create } = GuestPool;
-  GuestPool.create = async (options, worker) => {
+  const { create } = WorkerPool;
+  WorkerPool.create = async (options, worker) => {
     const pool = await create(options, worker);
     pools.set(describeWorker(pool.program.language, options, pool.program.env), pool);
     return pool;
   };
   for (const [language, runtime] of RUNTIMES) {
-    runtime.takeIdleWorker = (options, env): GuestWorker | null =>
+    runtime.takeIdleWorker = (options, env): SimulationWorker | null =>
       pools.get(describeWorker(language, options, env))?.takeIdleWorker() ?? null;
   }
 }

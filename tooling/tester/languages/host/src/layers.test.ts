@@ -26,7 +26,7 @@ const RUNTIMES = [["go"], ["javascript", "server"], ["python"], ["rust"]];
 
 /** The entries that choose among the runtimes. */
 const ABOVE_RUNTIMES = [
-  "guest-program.ts",
+  "loadable-program.ts",
   "worker",
   "index.ts",
   "node.ts",

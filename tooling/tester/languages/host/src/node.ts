@@ -7,21 +7,6 @@ export { readProgramFile, readSource, toUserPath } from "./files.ts";
 export { buildNativeProgram } from "./go/build/native-build.ts";
 export { findGoPackage, isGoProgram } from "./go/build/target.ts";
 export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";
-export {
-  buildGoGuest,
-  buildIsolatedServerGuest,
-  buildJavaScriptGuest,
-  buildPythonGuest,
-  buildServerGuest,
-  findMainModule,
-  type GuestBuildOptions,
-  type GuestProgram,
-  isJavaScriptProgram,
-  loadPythonSelfTest,
-  loadRustBuild,
-  mayBeJavaScript,
-  readJavaScriptFiles,
-} from "./guest-program.ts";
 export { BUDGETS } from "./host/budgets.ts";
 export type { IoReach } from "./host/io-reach.ts";
 export { findAliasedImport } from "./javascript/build/find-alias.ts";
@@ -40,6 +25,21 @@ export {
   type TsconfigCache,
 } from "./javascript/compile/tsconfig.ts";
 export type { JavaScriptProgram, OtherRuntime } from "./javascript/run/program.ts";
+export {
+  buildGoGuest,
+  buildIsolatedServerGuest,
+  buildJavaScriptGuest,
+  buildPythonGuest,
+  buildServerGuest,
+  findMainModule,
+  isJavaScriptProgram,
+  type LoadableProgram,
+  loadPythonSelfTest,
+  loadRustBuild,
+  type ModuleBuildOptions,
+  mayBeJavaScript,
+  readJavaScriptFiles,
+} from "./loadable-program.ts";
 export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
 export type { PythonProgram } from "./python/program.ts";
 export type { RustBuild } from "./rust/build/describe-program.ts";
@@ -52,8 +52,8 @@ export type { ServerProgram } from "./server/program.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";
 export { TEMPLATE_LIBRARY_OPENING } from "./template-library.ts";
 export { createUnsupportedError } from "./unsupported.ts";
-export { GuestPool, type PoolOptions, takeServerWorker } from "./worker/guest-pool.ts";
-export { GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";
-export { readGuestLimits } from "./worker/limits.ts";
+export { readWorkerLimits } from "./worker/limits.ts";
 export { digestRun, type RecordingRequest } from "./worker/record-run.ts";
 export { type CopyProject, getUserDirectory, returnToUserDirectory } from "./worker/scratch-directory.ts";
+export { type JobListener, SimulationWorker, type WorkerOptions } from "./worker/simulation-worker.ts";
+export { type PoolOptions, takeServerWorker, WorkerPool } from "./worker/worker-pool.ts";

@@ -7,7 +7,7 @@ import { traceLine } from "@gossip-glomers/trace";
 import { beforeAll, describe, expect, test } from "vitest";
 import { buildGoProgram } from "../src/go/build/build.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
-import { buildGoGuest, type GuestProgram } from "../src/guest-program.ts";
+import { buildGoGuest, type LoadableProgram } from "../src/loadable-program.ts";
 import { Recorder } from "../src/record/recorder.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
 import { listMisplacedReplies } from "./misplaced-replies.ts";
@@ -37,15 +37,15 @@ function locate(name: string): string {
 }
 
 describe.skipIf(!hasGo)("a Go program in virtual time", () => {
-  let program: GuestProgram;
-  let stalls: GuestProgram;
+  let program: LoadableProgram;
+  let stalls: LoadableProgram;
 
   beforeAll(async () => {
     program = await buildGoGuest(PROGRAM, [], { directory: PROGRAM, notify: expect.unreachable });
     stalls = await buildGoGuest(STALLS, [], { directory: PROGRAM, notify: expect.unreachable });
   }, GO_BUILD_TIMEOUT_MS);
 
-  async function run(variant: string, flags: string, recorder?: Recorder, guest: GuestProgram = program) {
+  async function run(variant: string, flags: string, recorder?: Recorder, guest: LoadableProgram = program) {
     const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
     const loaded = await loadProgram({ ...guest, args: [variant] });
     const recorded = recorder && (await loaded.prepareRecording?.(options, recorder));

@@ -10,7 +10,7 @@ import { explainBuildFailure } from "../src/go/build/build-failure.ts";
 import { writeOverlay } from "../src/go/build/overlay.ts";
 import { patchStandardLibrary } from "../src/go/build/standard-library.ts";
 import { findToolchain } from "../src/go/build/toolchain.ts";
-import { buildGoGuest, type GuestProgram } from "../src/guest-program.ts";
+import { buildGoGuest, type LoadableProgram } from "../src/loadable-program.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "./toolchains/go.ts";
 
@@ -56,7 +56,7 @@ test.skipIf(!hasGo)(
 );
 
 /** Runs a variant of an echo node under so much load that its handlers overtake each other. */
-async function runVariant(program: GuestProgram, variant: string) {
+async function runVariant(program: LoadableProgram, variant: string) {
   const flags = "-w echo --node-count 1 --concurrency 4 --rate 300 --time-limit 4 --preempt 10";
   const options = parseTestArguments(["--module", FIXTURES, ...flags.split(" ")]);
   const loaded = await loadProgram({ ...program, args: [variant] });
@@ -66,7 +66,7 @@ async function runVariant(program: GuestProgram, variant: string) {
   return outcome;
 }
 
-async function listFindings(program: GuestProgram, variant: string): Promise<string[]> {
+async function listFindings(program: LoadableProgram, variant: string): Promise<string[]> {
   const { judged } = await runVariant(program, variant);
   return judged.findings.map(({ kind }) => kind);
 }
@@ -77,7 +77,7 @@ if (!hasJsonV2) process.stderr.write("JSON v2 needs Go 1.25 or newer, so its tes
 
 describe.skipIf(!hasJsonV2)("with JSON v2", () => {
   const directory = join(FIXTURES, "go-json-v2");
-  let program: GuestProgram;
+  let program: LoadableProgram;
 
   beforeAll(async () => {
     vi.stubEnv("GOEXPERIMENT", "jsonv2");
@@ -102,7 +102,7 @@ if (!hasIterators) process.stderr.write("Iterators need Go 1.23 or newer, so the
 
 describe.skipIf(!hasIterators)("with the packages maps and slices", () => {
   const directory = join(FIXTURES, "go-collections");
-  let program: GuestProgram;
+  let program: LoadableProgram;
 
   beforeAll(async () => {
     program = await buildGoGuest(directory, [], { directory, notify: expect.unreachable });

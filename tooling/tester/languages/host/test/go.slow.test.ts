@@ -8,9 +8,9 @@ import { traceLine } from "@gossip-glomers/trace";
 import { beforeAll, describe, expect, test } from "vitest";
 import { buildGoProgram } from "../src/go/build/build.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
-import { type GoProgram, loadGoProgram } from "../src/go/run/go-guest.ts";
+import { type GoProgram, loadGoProgram } from "../src/go/run/go-instance.ts";
 import { checkRacesAndLocks } from "../src/go/run/hooks-host.ts";
-import { asGuests } from "../src/host/environment.ts";
+import { asSimulatedProcesses } from "../src/host/environment.ts";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "./toolchains/go.ts";
 
 const FOLDER = join(import.meta.dirname, "fixtures/go-node");
@@ -37,7 +37,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
 
   function run(args: readonly string[], flags: readonly string[] = [], seed = 1): Promise<RunOutcome> {
     const options = parseTestArguments([...TEST, ...flags]);
-    const environment = asGuests(loadGoProgram({ ...program, args }, checkRacesAndLocks(0)));
+    const environment = asSimulatedProcesses(loadGoProgram({ ...program, args }, checkRacesAndLocks(0)));
     return runAndJudge({ options, seed, again: "", environment });
   }
 

@@ -155,7 +155,7 @@ export function createExecutor(
       signal: AbortSignal.any(signals),
       endsAtFatalMistake: planned.endsAtFatalMistake === true && mayEndEarly,
       maxMessages: planned.budget?.maxMessages,
-      budget: hasBudget && subject.kind === "guest" ? subject.runtime.budget : undefined,
+      budget: hasBudget && subject.kind === "module" ? subject.runtime.budget : undefined,
       beforeJudging,
       observer: { progress },
       trace: { write },

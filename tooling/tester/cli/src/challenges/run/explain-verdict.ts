@@ -156,7 +156,7 @@ function addLinesToFailure(
   if (hasEndedInStorm(run.outcome)) {
     // Endless resending is stopped only in a run with a budget, so the repeat needs the same one.
     const budget =
-      conditions.hasBudget && run.subject.kind === "guest" ? run.subject.runtime.budget : undefined;
+      conditions.hasBudget && run.subject.kind === "module" ? run.subject.runtime.budget : undefined;
     return withSourceLines(run, { ...controls, budget });
   }
   if (evidence.problem !== null || verdict.violation !== null) return repeatForSourceLines(run, controls);

@@ -47,7 +47,7 @@ export async function makeRuns(
 
   // Ignore errors here, because `load` below gets them again.
   const loaded = await program.load().catch(() => null);
-  if (loaded?.kind === "guest" && loaded.printingProgram !== undefined) {
+  if (loaded?.kind === "module" && loaded.printingProgram !== undefined) {
     // The module's own runs would hide the output, because they redirect the console to the log.
     const subject = { ...task.subject, file: loaded.printingProgram };
     notify(escapeControls(`Testing ${subject.file}, because that is the program that Maelstrom would run.`));
@@ -67,18 +67,18 @@ export async function makeRuns(
     return createProcessRunner({ part, plan: runs, overlapsWith, waitUntilAlone, signal, notify }, executor);
   }
 
-  function openGuest(guest: TestSubject): void {
+  function openModule(guest: TestSubject): void {
     const executor = createExecutor(task, guest, context, onProgress);
     // Only the user's programs need a confirming run with real processes. Our own solutions are already
     // tested on Maelstrom.
-    if (guest.kind === "guest" && task.presentation.isOwnProgram)
+    if (guest.kind === "module" && task.presentation.isOwnProgram)
       plan = planRuns(part, { isOfficialOnly, hasProcessRun: guest.runtime.hasProcessRun });
     const official = plan.find(({ kind }) => kind === "official");
     const ahead = overlapsWith === "own runs" && maySimulateAhead(guest) ? official : undefined;
     runners.virtual = createVirtualRunner(part, executor, signal, ahead);
 
     const planned = plan.find(({ name }) => name === "process");
-    if (planned === undefined || guest.kind !== "guest") return;
+    if (planned === undefined || guest.kind !== "module") return;
     runners.processRun = createProcessRun({
       planned,
       isVirtualOnly,
@@ -105,13 +105,13 @@ export async function makeRuns(
       const { subject, resolved } = isMove
         ? await program.loadProcess()
         : { ...task, resolved: await program.load() };
-      if (mayMove && resolved.kind === "guest" && resolved.realTimeNeed !== undefined)
+      if (mayMove && resolved.kind === "module" && resolved.realTimeNeed !== undefined)
         return { conditions, signs: { hasFailed: true, realTimeNeed: resolved.realTimeNeed } };
       if (resolved.kind === "bin") runners.real = openProcess({ subject, resolved });
       // Disable `loadFallback`. This program can fall back to real time instead, where the verdict is more
       // reliable.
-      else if (mayMove && resolved.kind === "guest") openGuest({ ...resolved, loadFallback: undefined });
-      else openGuest(resolved);
+      else if (mayMove && resolved.kind === "module") openModule({ ...resolved, loadFallback: undefined });
+      else openModule(resolved);
       return { conditions, signs: { hasFailed: false } };
     } catch (error) {
       const realTimeNeed = findRealTimeNeed(error);
@@ -164,7 +164,7 @@ export async function makeRuns(
  * state in their worker, so all their runs must use the same worker, in order.
  */
 function maySimulateAhead(subject: TestSubject): boolean {
-  const isIndependent = subject.kind === "guest" && !subject.runtime.mayShareState;
+  const isIndependent = subject.kind === "module" && !subject.runtime.mayShareState;
   return isIndependent && availableParallelism() >= MIN_CORES_TO_SIMULATE_AHEAD;
 }
 

@@ -34,7 +34,7 @@ export async function prepareProgram(
 
   // Compile up front, so that a compile error is reported once, as a bad argument. Otherwise it would fail
   // every part.
-  const compile = () => compileGuest(program, isVirtualOnly);
+  const compile = () => compileModule(program, isVirtualOnly);
   const isFromFolder = origin === "guessed" || origin === "configured";
   // If the user named the program, do not log the build notice, because scripts may expect an empty stderr.
   if (language?.compilation === "slow") await showBuild(compile, origin !== "named", context);
@@ -44,7 +44,7 @@ export async function prepareProgram(
   return { ...program, inputs: comparableInputs };
 }
 
-async function compileGuest(program: BuiltProgram, isVirtualOnly: boolean): Promise<void> {
+async function compileModule(program: BuiltProgram, isVirtualOnly: boolean): Promise<void> {
   try {
     await program.load();
   } catch (error) {

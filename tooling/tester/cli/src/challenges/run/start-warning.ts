@@ -22,7 +22,7 @@ export async function warnOfStart(
 ): Promise<ResultFinding | null> {
   if (!presentation.isOwnProgram) return null;
   const guest = await program.load().catch(ignoreRealTimeNeed);
-  if (guest?.kind !== "guest" || guest.runtime.findStartProblem === undefined) return null;
+  if (guest?.kind !== "module" || guest.runtime.findStartProblem === undefined) return null;
   const mayStart = !isVirtualOnly && !isOfficialOnly && !mayChangeMachine(runs);
   const start: TryStart = async (executable) =>
     mayStart ? tryStart(executable, listNodes(part), interruption.signal) : null;

@@ -63,7 +63,7 @@ function describeSlowRun(extraTests: readonly Evidence[]): string | null {
 }
 
 function describeGapOfBuild({ subject }: CompletedRun): string | null {
-  if (subject.kind !== "guest") return null;
+  if (subject.kind !== "module") return null;
   return subject.runtime.describeUntested?.(subject.pool.program) ?? null;
 }
 

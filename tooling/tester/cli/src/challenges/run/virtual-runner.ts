@@ -65,8 +65,8 @@ export function createVirtualRunner(
     const attempt = { ...unsaved, planned, evidence, conditions };
     const facts = {
       hasFaults: listFaultNames(options).length > 0,
-      mayHideRealIo: subject.kind === "guest" && subject.runtime.mayHideRealIo,
-      isForeign: subject.kind === "guest" && subject.runtime.isForeign?.(subject.pool.program) === true,
+      mayHideRealIo: subject.kind === "module" && subject.runtime.mayHideRealIo,
+      isForeign: subject.kind === "module" && subject.runtime.isForeign?.(subject.pool.program) === true,
     };
     const signs = await readVirtualTimeSigns(part, attempt, facts);
     // Cancel the early run, because it would slow down a retry in real time.

@@ -10,7 +10,7 @@ import { locateTargetFolder } from "./target-folder.ts";
  * `incremental` avoids reoptimizing the dependencies' generic code after a small edit. None of these settings
  * changes the program's behaviour.
  */
-const GUEST_SETTINGS = ["debug=1", 'split-debuginfo="off"', "strip=false", "lto=false", "incremental=true"];
+const VIRTUAL_SETTINGS = ["debug=1", 'split-debuginfo="off"', "strip=false", "lto=false", "incremental=true"];
 
 /** Plans the real-time build, which reuses the user's target folder and compiled dependencies. */
 export function planProcessLaunch(
@@ -35,10 +35,10 @@ export function planPlainBuild(binary: CargoBinary, directory: string): Build {
  * Plans the virtual-time build. It uses a separate target folder, because its settings differ from the
  * user's.
  */
-export function planGuestBuild(binary: CargoBinary, directory: string): Build {
+export function planVirtualBuild(binary: CargoBinary, directory: string): Build {
   const plain = planPlainBuild(binary, directory);
   const profile = usesDebugProfile(binary) ? "dev" : "release";
-  const settings = GUEST_SETTINGS.map((setting) => `--config=profile.${profile}.${setting}`);
+  const settings = VIRTUAL_SETTINGS.map((setting) => `--config=profile.${profile}.${setting}`);
   const target = locateTargetFolder(binary);
   // Override `build-dir` too. If projects share one, Cargo may confuse crates with the same name.
   const folders = [`--target-dir=${target}`, `--config=build.build-dir=${JSON.stringify(target)}`];

@@ -7,7 +7,7 @@ import { isWithin } from "../files/project-files.ts";
 import { type Build, formatBuild } from "../find/discovery/candidate.ts";
 import { type BuildControls, runCargoBuild } from "../run-build.ts";
 import type { CargoBinary } from "./crate.ts";
-import { planGuestBuild, planPlainBuild, planProcessLaunch } from "./plan-build.ts";
+import { planPlainBuild, planProcessLaunch, planVirtualBuild } from "./plan-build.ts";
 import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-folder.ts";
 import { writeWrapper } from "./wrapper.ts";
 
@@ -19,18 +19,18 @@ const ERROR_IN_CODE = /^error.*\n +--> /m;
  * @throws {OptionError} with the compiler's errors
  * @throws {NeedsRealTime} if only the user's normal build succeeds
  */
-export async function buildCargoGuest(
+export async function buildForVirtualTime(
   binary: CargoBinary,
   hookFlags: readonly string[] | null,
   controls: BuildControls,
 ): Promise<RustBuild> {
   try {
-    const built = await runGuestBuild(binary, hookFlags, controls);
+    const built = await runVirtualBuild(binary, hookFlags, controls);
     return { ...built, executable: keepVersion(binary, built.executable) };
   } catch (error) {
     if (!(error instanceof Error) || controls.signal?.aborted || ERROR_IN_CODE.test(error.message))
       throw error;
-    if (hookFlags !== null) return buildCargoGuest(binary, null, controls);
+    if (hookFlags !== null) return buildForVirtualTime(binary, null, controls);
     // Try the user's normal build, because our settings or target folder may have caused the failure. For
     // example, a build script may expect `target/`, or our cache may be full.
     await runCargo(binary, planProcessLaunch(binary, controls.directory).build, controls);
@@ -52,14 +52,14 @@ export async function buildCargoProcess(
   const controls = { directory, env: process.env };
   const isSupported = (await findToolchainNeed(binary)) === null;
   // Ignore a failure here. The normal build below either succeeds or reports the error.
-  const guest = isSupported ? await runGuestBuild(binary, null, controls).catch(() => null) : null;
+  const guest = isSupported ? await runVirtualBuild(binary, null, controls).catch(() => null) : null;
   if (guest !== null && !dependsOnItsPlace(guest))
-    return { file: guest.executable, build: formatBuild(planGuestBuild(binary, directory)) };
+    return { file: guest.executable, build: formatBuild(planVirtualBuild(binary, directory)) };
   const { build } = planProcessLaunch(binary, directory);
   return { file: await runCargo(binary, build, controls), build: formatBuild(build) };
 }
 
-async function runGuestBuild(
+async function runVirtualBuild(
   binary: CargoBinary,
   hookFlags: readonly string[] | null,
   controls: BuildControls,
@@ -67,7 +67,10 @@ async function runGuestBuild(
   claimTargetFolder(binary);
   const env = { ...controls.env };
   if (hookFlags !== null) env.RUSTC_WORKSPACE_WRAPPER = writeWrapper(binary, hookFlags, controls.env);
-  const executable = await runCargo(binary, planGuestBuild(binary, controls.directory), { ...controls, env });
+  const executable = await runCargo(binary, planVirtualBuild(binary, controls.directory), {
+    ...controls,
+    env,
+  });
   const root = binary.workspace;
   const target = realpathSync(locateTargetFolder(binary));
   const isAuthors = (path: string): boolean =>

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { findCargoBinary } from "./find-binary.ts";
-import { planGuestBuild, planProcessLaunch } from "./plan-build.ts";
+import { planProcessLaunch, planVirtualBuild } from "./plan-build.ts";
 import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-folder.ts";
 
 beforeEach(() => void vi.stubEnv("XDG_CACHE_HOME", createProject({})));
@@ -40,7 +40,7 @@ it("gives both clocks the owner's profile, which a later debug build does not ch
   const binary = createBinary();
   const { folder } = binary;
   const listUsesOfRelease = () =>
-    [planGuestBuild(binary, folder), planProcessLaunch(binary, folder).build].map(({ words }) =>
+    [planVirtualBuild(binary, folder), planProcessLaunch(binary, folder).build].map(({ words }) =>
       words.includes("--release"),
     );
   expect(listUsesOfRelease()).toEqual([true, true]);

@@ -35,8 +35,8 @@ export async function findInputScope(given: Subject, store: string, directory: s
   if (subject.build !== undefined) {
     // The root may be outside the working directory. `--module` can point to a Cargo project elsewhere, or to
     // a workspace member whose root is a parent folder.
-    const guestProcess = findLanguage(given, directory)?.process;
-    const workspace = guestProcess?.findWorkspace?.(resolve(directory, given.file), directory) ?? directory;
+    const realProcess = findLanguage(given, directory)?.process;
+    const workspace = realProcess?.findWorkspace?.(resolve(directory, given.file), directory) ?? directory;
     const root = isWithin(workspace, directory) ? directory : workspace;
     return { ...place, path: resolve(directory, subject.file), root, codeRoot: root };
   }

@@ -9,7 +9,7 @@ import { findOnPath } from "../command-line.ts";
 import type { Executable } from "../executable.ts";
 import { readSource } from "../files/source-tree.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
-import type { Confirmation, LocatedGuest } from "./runtime.ts";
+import type { Confirmation, LocatedModule } from "./runtime.ts";
 
 /** The commands that run a script which is not directly executable. */
 export const COMMANDS = { Deno: ["deno", "run", "-A"], Bun: ["bun"] } as const;
@@ -77,7 +77,7 @@ export async function findProcessRuntime(path: string, directory: string): Promi
 
 /** @throws {OptionError} if the runtime is not installed */
 export function planOtherProcess(
-  { subject, path }: LocatedGuest,
+  { subject, path }: LocatedModule,
   runtime: OtherRuntime,
   directory: string,
 ): Subject {
@@ -111,7 +111,7 @@ export function listAliases(subject: Subject, directory: string): readonly Subje
 
 /** Returns null if the runtime is not installed. */
 export function planOtherConfirmation(
-  guest: LocatedGuest,
+  guest: LocatedModule,
   runtime: OtherRuntime,
   directory: string,
 ): Confirmation | null {

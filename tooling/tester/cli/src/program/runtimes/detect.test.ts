@@ -41,19 +41,19 @@ describe("detectRuntime", () => {
 });
 
 describe("toProcess", () => {
-  const createGuest = (file: string) => ({ kind: "module", file, args: [] }) as const;
+  const createProcess = (file: string) => ({ kind: "module", file, args: [] }) as const;
 
   it("names a guest in Python or Rust as --bin does, so that both clocks share its passes", () => {
     const root = createProject({ ...CRATE, "echo.py": "" });
-    expect(toProcess(createGuest("echo.py"), root)).toMatchObject({ kind: "bin", file: "python3 echo.py" });
-    expect(toProcess(createGuest("src/main.rs"), root)).toMatchObject({
+    expect(toProcess(createProcess("echo.py"), root)).toMatchObject({ kind: "bin", file: "python3 echo.py" });
+    expect(toProcess(createProcess("src/main.rs"), root)).toMatchObject({
       kind: "bin",
       file: expect.stringContaining("target/release/echo"),
     });
   });
 
   it("leaves a guest alone whose build has yet to write its file", () => {
-    const guest = createGuest("dist/node.js");
+    const guest = createProcess("dist/node.js");
     expect(toProcess(guest, createProject({}))).toBe(guest);
   });
 });

@@ -9,7 +9,7 @@ import {
   buildNativeProgram,
   findFolderWith,
   findGoPackage,
-  type GuestProgram,
+  type LoadableProgram,
 } from "@gossip-glomers/host/node";
 import { readHead } from "@gossip-glomers/trace/file-system";
 import { displayPath } from "../../files.ts";
@@ -17,7 +17,7 @@ import { locateBuildCache } from "../build-cache.ts";
 import { isCommandLine } from "../command-line.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
 import { createInvalidOptionError } from "../invalid-option.ts";
-import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
+import type { BuildOptions, Confirmation, LocatedModule, Runtime } from "./runtime.ts";
 
 /** After this long without output, a person at the terminal may think that the command hangs. */
 const SLOW_BUILD_MS = 5_000;
@@ -49,7 +49,10 @@ export const GO: Runtime = {
   chooseSourceLines: () => "always",
 };
 
-async function build({ subject, path, signal }: LocatedGuest, options: BuildOptions): Promise<GuestProgram> {
+async function build(
+  { subject, path, signal }: LocatedModule,
+  options: BuildOptions,
+): Promise<LoadableProgram> {
   const timer = setTimeout(() => {
     if (process.stderr.isTTY)
       options.notify("still building; the first build also compiles Go's standard library");
@@ -61,7 +64,7 @@ async function build({ subject, path, signal }: LocatedGuest, options: BuildOpti
   }
 }
 
-async function buildProcess({ subject, path, signal }: LocatedGuest, directory: string): Promise<Subject> {
+async function buildProcess({ subject, path, signal }: LocatedModule, directory: string): Promise<Subject> {
   const key = createHash("sha256").update(path).digest("hex").slice(0, 12);
   const executable = join(locateBuildCache(process.env), key);
   const built = await buildNativeProgram(path, executable, signal).catch((error: unknown) => {
@@ -75,8 +78,8 @@ async function buildProcess({ subject, path, signal }: LocatedGuest, directory: 
 }
 
 async function planConfirmation(
-  guest: LocatedGuest,
-  _: GuestProgram,
+  guest: LocatedModule,
+  _: LoadableProgram,
   directory: string,
 ): Promise<Confirmation> {
   const subject = await buildProcess(guest, directory);
@@ -89,7 +92,7 @@ function findCodeRoot(path: string): string {
   return findFolderWith("go.mod", file) ?? dirname(file);
 }
 
-function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
+function suggestProcess({ subject, path }: LocatedModule, directory: string) {
   if (statSync(path).isFile()) return null;
   // Include the build, or the command would test a stale executable after the next edit.
   const command =

@@ -36,7 +36,7 @@ import type {
   BuildOptions,
   Confirmation,
   Language,
-  LocatedGuest,
+  LocatedModule,
   ProcessFailure,
   Runtime,
 } from "./runtime.ts";
@@ -111,11 +111,11 @@ async function findEntry(path: string): Promise<string> {
   throw new InvalidValue(`Must be a built package: ${main.path} does not exist`);
 }
 
-async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<JavaScriptProgram> {
+async function build({ subject, path }: LocatedModule, options: BuildOptions): Promise<JavaScriptProgram> {
   return buildJavaScriptGuest(path, subject.args, options, await findOtherRuntime(path, options.directory));
 }
 
-async function buildProcess(guest: LocatedGuest, directory: string): Promise<Subject> {
+async function buildProcess(guest: LocatedModule, directory: string): Promise<Subject> {
   const { subject, path } = guest;
   const otherRuntime = await findProcessRuntime(path, directory);
   if (otherRuntime !== null) return planOtherProcess(guest, otherRuntime, directory);
@@ -125,13 +125,13 @@ async function buildProcess(guest: LocatedGuest, directory: string): Promise<Sub
   return { ...subject, kind: "bin", file: toOperand(displayPath(path, directory)) };
 }
 
-function startWithRunningNode({ subject, path }: LocatedGuest, directory: string): Subject {
+function startWithRunningNode({ subject, path }: LocatedModule, directory: string): Subject {
   const file = toOperand(displayPath(path, directory));
   return startWithNode(subject, TYPESCRIPT.test(path) ? [LAUNCHER, file] : [file], directory);
 }
 
 async function planConfirmation(
-  guest: LocatedGuest,
+  guest: LocatedModule,
   program: JavaScriptProgram,
   directory: string,
 ): Promise<Confirmation | null> {
@@ -155,7 +155,7 @@ async function planConfirmation(
 
 export function mayBeOurFault(
   { hasStarted, errors, hasLauncher }: ProcessFailure & { readonly hasLauncher: boolean },
-  guest: LocatedGuest,
+  guest: LocatedModule,
   program: Pick<JavaScriptProgram, "modules">,
   directory: string,
 ): boolean {
@@ -166,7 +166,7 @@ export function mayBeOurFault(
 
 /** Whether a bundler or loader may transform the sources before Node runs them. */
 function mayBeTransformed(
-  guest: LocatedGuest,
+  guest: LocatedModule,
   program: Pick<JavaScriptProgram, "modules">,
   directory: string,
 ): boolean {
@@ -174,7 +174,7 @@ function mayBeTransformed(
   return mayHaveBuildTool(guest.path, directory);
 }
 
-function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
+function suggestProcess({ subject, path }: LocatedModule, directory: string) {
   if (!statSync(path).isFile() || !hasShebang(path)) return null;
   const needsTypeStripping = TYPESCRIPT.test(path) && PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES));
   if (needsTypeStripping && !stripsTypes(detectNodeVersion())) return null;

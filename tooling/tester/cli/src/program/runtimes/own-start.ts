@@ -11,7 +11,7 @@ import { stripsTypes } from "../../new/node-version.ts";
 import { expandIfSet } from "../expand-references.ts";
 import { isBuiltOnlyByTsc, namesToolBesideTsc } from "./build-tools.ts";
 import { findIntendedRuntime, SHEBANG_BYTES } from "./deno-and-bun.ts";
-import type { LocatedGuest, StartProblem, TryStart } from "./runtime.ts";
+import type { LocatedModule, StartProblem, TryStart } from "./runtime.ts";
 
 /** Matches a Node shebang without flags. */
 export const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
@@ -19,7 +19,7 @@ export const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
 const LOADER_FLAG = /(^|\s)(-r|--(import|require|(experimental-)?loader))\b/;
 
 export async function findStartProblem(
-  guest: LocatedGuest,
+  guest: LocatedModule,
   program: JavaScriptProgram,
   directory: string,
   tryStart: TryStart,
@@ -52,7 +52,7 @@ export function hasTypeScript({ modules }: Pick<JavaScriptProgram, "modules">): 
   return modules.some(({ path }) => /\.[cm]?ts$/.test(path));
 }
 
-export function hasLoader({ subject }: LocatedGuest): boolean {
+export function hasLoader({ subject }: LocatedModule): boolean {
   return LOADER_FLAG.test(expandIfSet(subject.env?.NODE_OPTIONS ?? process.env.NODE_OPTIONS ?? ""));
 }
 

@@ -13,7 +13,7 @@ import {
 } from "@gossip-glomers/host/node";
 import { isCommandLine, listNamedFiles } from "../command-line.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
-import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
+import type { BuildOptions, Confirmation, LocatedModule, Runtime } from "./runtime.ts";
 
 /**
  * Matches errors about a missing file. These may be our fault, because the confirming process runs on a
@@ -54,7 +54,7 @@ export function formatPythonProcess(file: string, directory: string): string {
   return joinWords([interpreter, ...(moduleName === null ? [toOperand(path)] : ["-m", moduleName])]);
 }
 
-function planProcess({ subject, path }: LocatedGuest, directory: string): Subject {
+function planProcess({ subject, path }: LocatedModule, directory: string): Subject {
   return { ...subject, kind: "bin", file: formatPythonProcess(path, directory) };
 }
 
@@ -64,7 +64,7 @@ function planProcess({ subject, path }: LocatedGuest, directory: string): Subjec
  * folder.
  */
 async function planConfirmation(
-  guest: LocatedGuest,
+  guest: LocatedModule,
   program: PythonProgram,
   directory: string,
 ): Promise<Confirmation> {
@@ -101,7 +101,7 @@ function findUserBase(version: string, { HOME = homedir() }: PythonProgram["envi
   return existsSync(macFrameworkBase) ? macFrameworkBase : join(HOME, ".local");
 }
 
-async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<PythonProgram> {
+async function build({ subject, path }: LocatedModule, options: BuildOptions): Promise<PythonProgram> {
   const program = await buildPythonGuest(path, subject.args, options);
   const { assertRunnerWorks } = await loadPythonSelfTest();
   await assertRunnerWorks(program, options.runSelfTest);

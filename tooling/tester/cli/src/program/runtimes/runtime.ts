@@ -4,12 +4,12 @@
  */
 import type { RealTimeNeed, SimulationBudget, Subject } from "@gossip-glomers/engine";
 import type {
-  GuestBuildOptions,
-  GuestPool,
-  GuestProgram,
-  GuestWorker,
+  LoadableProgram,
+  ModuleBuildOptions,
   RunSelfTest,
+  SimulationWorker,
   WorkerOptions,
+  WorkerPool,
 } from "@gossip-glomers/host/node";
 import type { Executable, FileCopy } from "../executable.ts";
 import type { ProgramOptions } from "../find/discovery/candidate.ts";
@@ -59,18 +59,18 @@ export interface Language {
    * Suggests options for testing the guest in real time. Returns null if we cannot tell how to build the
    * guest.
    */
-  suggestProcess(guest: LocatedGuest, directory: string): Omit<ProgramOptions, "kind"> | null;
+  suggestProcess(guest: LocatedModule, directory: string): Omit<ProgramOptions, "kind"> | null;
   /** Resolves to true if this machine cannot run the guest in virtual time. Does not build the guest. */
   isUnsupported?(path: string, directory: string): Promise<boolean>;
   /** Present if a guest is a real process, which reads the real disk. */
-  readonly process?: GuestProcess;
+  readonly process?: RealProcess;
 }
 
 /**
  * Methods for guests that run as real processes. Such a program has the same input files under `--module` and
  * `--bin`, and a pass in either mode counts for both.
  */
-export interface GuestProcess {
+export interface RealProcess {
   /**
    * Returns the equivalent `--bin` subject without building it, or null if the path does not identify exactly
    * one program.
@@ -89,7 +89,7 @@ export interface GuestProcess {
   findReplayed(file: string, directory: string): string;
 }
 
-export interface Runtime<Built extends GuestProgram = GuestProgram> extends Language {
+export interface Runtime<Built extends LoadableProgram = LoadableProgram> extends Language {
   /** The traffic above which a run is faster in real time. */
   readonly budget: SimulationBudget;
   /** Whether the runtime has goroutines or threads that `--preempt` can pause. */
@@ -118,24 +118,24 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    *
    * @throws {InvalidValue} with the reason and a remedy
    */
-  build(guest: LocatedGuest, options: BuildOptions): Promise<Built>;
+  build(guest: LocatedModule, options: BuildOptions): Promise<Built>;
   /**
    * Builds the program for real time. The result includes a `build` command, but only for the printed rerun
    * command. We do not build again.
    *
    * @throws {OptionError} if it does not compile for this machine
    */
-  buildProcess(guest: LocatedGuest, directory: string): Promise<Subject>;
+  buildProcess(guest: LocatedModule, directory: string): Promise<Subject>;
   /**
    * Plans the real process that confirms a pass. Required if `hasProcessRun` is set. Returns null if the program
    * needs a tool that we cannot rely on.
    *
    * @throws {OptionError} if the process cannot be started
    */
-  planConfirmation?(guest: LocatedGuest, program: Built, directory: string): Promise<Confirmation | null>;
+  planConfirmation?(guest: LocatedModule, program: Built, directory: string): Promise<Confirmation | null>;
   /** A program may start under glomers, yet fail to start with the user's own tools. Checks for that case. */
   findStartProblem?(
-    guest: LocatedGuest,
+    guest: LocatedModule,
     program: Built,
     directory: string,
     tryStart: TryStart,
@@ -154,9 +154,9 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   describeUntested?(program: Built): string | null;
   /** Reuses an idle worker left by another program. Returns null if no compatible worker exists. */
-  takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
+  takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): SimulationWorker | null;
   /** Replaces the default loading step, for example to rebuild the program for another runtime. */
-  load?(program: Built, loader: Loader): Promise<ResolvedGuest>;
+  load?(program: Built, loader: Loader): Promise<ResolvedModule>;
   /** Whether the guest can leave its worker under a debugger, because some debuggers ignore workers. */
   mayRunInThisThread?(program: Built): boolean;
 }
@@ -172,7 +172,7 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
 export type SourceLines = "always" | "in single runs" | "on repeat";
 
 /** A `--module` value with its resolved entry. */
-export interface LocatedGuest {
+export interface LocatedModule {
   readonly subject: Subject;
   readonly path: string;
   /** Stops a build of the program. */
@@ -213,27 +213,27 @@ export type StartProblem =
   | { readonly kind: "refusal"; readonly file: string; readonly error: string }
   | { readonly kind: "alias"; readonly file: string; readonly specifier: string };
 
-export interface BuildOptions extends GuestBuildOptions {
+export interface BuildOptions extends ModuleBuildOptions {
   readonly controls: BuildControls;
-  readonly runSelfTest: RunSelfTest<GuestProgram>;
+  readonly runSelfTest: RunSelfTest<LoadableProgram>;
 }
 
 /** The ways to load a guest that has been built. */
 export interface Loader {
-  readonly guest: LocatedGuest;
+  readonly guest: LocatedModule;
   readonly options: BuildOptions;
   readonly workerOptions: WorkerOptions;
   /** Loads the program as it was built. Call it at most once. */
-  loadBuilt(): Promise<ResolvedGuest>;
+  loadBuilt(): Promise<ResolvedModule>;
   /** Builds the same guest for another runtime, and loads that. */
-  loadAs(runtime: Runtime): Promise<ResolvedGuest>;
+  loadAs(runtime: Runtime): Promise<ResolvedModule>;
   warn(text: string): void;
 }
 
 /** A guest that is ready to run. */
-export interface ResolvedGuest {
-  readonly kind: "guest";
-  readonly pool: GuestPool;
+export interface ResolvedModule {
+  readonly kind: "module";
+  readonly pool: WorkerPool;
   readonly runtime: Runtime;
   /** Set if virtual time cannot run the program faithfully. Commands then run it in real time if possible. */
   readonly realTimeNeed?: RealTimeNeed;
@@ -243,5 +243,5 @@ export interface ResolvedGuest {
    * Loads a less faithful version of the guest, such as one whose nodes share their globals. Used when a run
    * hits an unsupported feature and cannot move to real time. Returns null if there is no such version.
    */
-  readonly loadFallback?: ((lack: RealTimeNeed) => Promise<ResolvedGuest | null>) | undefined;
+  readonly loadFallback?: ((lack: RealTimeNeed) => Promise<ResolvedModule | null>) | undefined;
 }

@@ -8,11 +8,11 @@ import { BUDGETS, loadRustBuild, type RustProgram } from "@gossip-glomers/host/n
 import { displayPath } from "../../files.ts";
 import { findCargoBinary, listBinariesBelow, tryCargoBinary } from "../cargo/find-binary.ts";
 import { planProcessLaunch } from "../cargo/plan-build.ts";
-import { buildCargoGuest, buildCargoProcess, findToolchainNeed } from "../cargo/run-cargo.ts";
+import { buildCargoProcess, buildForVirtualTime, findToolchainNeed } from "../cargo/run-cargo.ts";
 import { findLatestVersion } from "../cargo/target-folder.ts";
 import { isCommandLine } from "../command-line.ts";
 import { formatBuild } from "../find/discovery/candidate.ts";
-import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
+import type { BuildOptions, Confirmation, LocatedModule, Runtime } from "./runtime.ts";
 
 /**
  * A "file not found" error may be our fault, because we give the real process only a partial copy of the
@@ -51,25 +51,25 @@ export const RUST: Runtime<RustProgram> = {
   },
 };
 
-async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<RustProgram> {
+async function build({ subject, path }: LocatedModule, options: BuildOptions): Promise<RustProgram> {
   const binary = findCargoBinary(path, options.directory);
   const { buildRustProgram } = await loadRustBuild();
   return buildRustProgram(
     binary.folder,
-    (hookFlags) => buildCargoGuest(binary, hookFlags, options.controls),
+    (hookFlags) => buildForVirtualTime(binary, hookFlags, options.controls),
     subject.args,
     options,
   );
 }
 
-async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
+async function buildProcess({ subject, path }: LocatedModule, directory: string): Promise<Subject> {
   const built = await buildCargoProcess(findCargoBinary(path, directory), directory);
   const steps = [subject.build, built.build].filter((step) => step !== undefined);
   return { ...subject, kind: "bin", file: displayPath(built.file, directory), build: steps.join(" && ") };
 }
 
 async function planConfirmation(
-  { subject }: LocatedGuest,
+  { subject }: LocatedModule,
   program: RustProgram,
   directory: string,
 ): Promise<Confirmation> {

@@ -18,7 +18,7 @@ import {
 import { displayPath } from "../../files.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
 import { JAVASCRIPT, JAVASCRIPT_LANGUAGE, mayBeOurFault } from "./javascript.ts";
-import type { Confirmation, Loader, LocatedGuest, ResolvedGuest, Runtime } from "./runtime.ts";
+import type { Confirmation, Loader, LocatedModule, ResolvedModule, Runtime } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 import { findStrayOutput } from "./stray-output.ts";
 import { startTrial } from "./trial-start.ts";
@@ -73,7 +73,7 @@ const ISOLATED_UNTIL_UNSUPPORTED: Runtime<JavaScriptProgram> = {
   build: async (guest, options) => ({ ...(await ISOLATED.build(guest, options)), stopsAtUnsupported: true }),
 };
 
-async function load(program: ServerProgram, loader: Loader): Promise<ResolvedGuest> {
+async function load(program: ServerProgram, loader: Loader): Promise<ResolvedModule> {
   const loaded = await chooseRealm(program, loader).catch((error: unknown) => {
     if (error instanceof NeedsIsolation) return loader.loadAs(ISOLATED);
     throw error;
@@ -91,7 +91,7 @@ async function load(program: ServerProgram, loader: Loader): Promise<ResolvedGue
  *
  * @throws {NeedsIsolation} if the module cannot be evaluated twice in one realm
  */
-async function chooseRealm({ uses }: ServerProgram, loader: Loader): Promise<ResolvedGuest> {
+async function chooseRealm({ uses }: ServerProgram, loader: Loader): Promise<ResolvedModule> {
   if (uses.revealing === undefined) {
     const shared = await loader.loadBuilt();
     return uses.timer === undefined ? shared : { ...shared, runtime: WITH_NODE_TIMERS };
@@ -117,9 +117,9 @@ async function chooseRealm({ uses }: ServerProgram, loader: Loader): Promise<Res
  * Returns a function that reloads the server in a shared realm. We call it when a handler makes an
  * unsupported call during a run. The function loads the server and prints a note only on its first call.
  */
-function createFallbackLoader(loader: Loader): NonNullable<ResolvedGuest["loadFallback"]> {
-  let loading: Promise<ResolvedGuest | null> | undefined;
-  async function loadShared(lack: RealTimeNeed): Promise<ResolvedGuest> {
+function createFallbackLoader(loader: Loader): NonNullable<ResolvedModule["loadFallback"]> {
+  let loading: Promise<ResolvedModule | null> | undefined;
+  async function loadShared(lack: RealTimeNeed): Promise<ResolvedModule> {
     const shared = await loader.loadAs(ONE_REALM);
     const { file } = loader.guest.subject;
     loader.options.notify(`${lack.reason} So ${file} runs again with Node's real modules, and ${SHARING}.`);
@@ -134,7 +134,7 @@ function createFallbackLoader(loader: Loader): NonNullable<ResolvedGuest["loadFa
 }
 
 /** Real modules need a scratch working directory, which a test runner's worker thread cannot enter. */
-function refuseFallback({ guest, options }: Loader): NonNullable<ResolvedGuest["loadFallback"]> {
+function refuseFallback({ guest, options }: Loader): NonNullable<ResolvedModule["loadFallback"]> {
   return async () => {
     options.notify(
       `${guest.subject.file} needs Node's real modules, which simulate cannot offer in a worker thread. In Vitest, set pool to "forks".`,
@@ -152,13 +152,13 @@ function listFlags({ env = {} }: Subject): string[] {
   return ["--server", ...Object.keys(env).map((name) => `--env=${name}`)];
 }
 
-async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
+async function buildProcess({ subject, path }: LocatedModule, directory: string): Promise<Subject> {
   const file = toOperand(displayPath(path, directory));
   return startWithNode(subject, [LAUNCHER, ...listFlags(subject), file], directory);
 }
 
 async function planConfirmation(
-  guest: LocatedGuest,
+  guest: LocatedModule,
   program: JavaScriptProgram | ServerProgram,
   directory: string,
 ): Promise<Confirmation> {

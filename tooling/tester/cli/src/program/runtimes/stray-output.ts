@@ -8,9 +8,9 @@ import { dirname, extname, join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine";
 import {
   buildJavaScriptGuest,
-  GuestPool,
   type JavaScriptProgram,
   type ServerProgram,
+  WorkerPool,
 } from "@gossip-glomers/host/node";
 import { displayPath } from "../../files.ts";
 import type { Loader } from "./runtime.ts";
@@ -64,7 +64,7 @@ async function listStrayLines(bin: string, { guest, options, workerOptions }: Lo
     throw error;
   });
   if (built === null || !built.sources.has(realpathSync(guest.path))) return [];
-  const pool = await GuestPool.create({ ...workerOptions, program: { ...addMarker(built), env } });
+  const pool = await WorkerPool.create({ ...workerOptions, program: { ...addMarker(built), env } });
   try {
     const { faults } = await startTrial(pool);
     return faults.flatMap((fault) => ("reason" in fault && isNoMessage(fault.fault) ? fault.line : []));

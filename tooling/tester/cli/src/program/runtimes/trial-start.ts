@@ -1,6 +1,6 @@
 /** Runs one node briefly to check that a guest starts. Nothing is judged, so this works for any workload. */
 import { parseTestArguments, type RealTimeNeed } from "@gossip-glomers/engine";
-import type { GuestPool } from "@gossip-glomers/host/node";
+import type { WorkerPool } from "@gossip-glomers/host/node";
 import type { NodeFault, TraceEvent } from "@gossip-glomers/trace";
 
 const ARGUMENTS = "-w echo --module trial --node-count 1 --time-limit 1 --rate 1".split(" ");
@@ -12,7 +12,7 @@ export interface Trial {
   readonly faults: readonly NodeFault[];
 }
 
-export async function startTrial(pool: GuestPool): Promise<Trial> {
+export async function startTrial(pool: WorkerPool): Promise<Trial> {
   const options = parseTestArguments(ARGUMENTS, []);
   const job = { kind: "run", options, seed: 1, omitsSourceLines: true };
   const faults: NodeFault[] = [];

@@ -1,5 +1,5 @@
 import type { SimulationBudget } from "@gossip-glomers/engine";
-import type { GuestLanguage } from "./guest.ts";
+import type { RuntimeName } from "./simulated-process.ts";
 
 /**
  * How much traffic we can simulate in about 30 s of CPU time, for each kind of guest. An official test takes
@@ -10,7 +10,7 @@ import type { GuestLanguage } from "./guest.ts";
  * and Rust also have a timer budget: each step is a process switch, so 1 ms sleeps are costly even without
  * traffic.
  */
-export const BUDGETS: { readonly [language in GuestLanguage]: SimulationBudget } = {
+export const BUDGETS: { readonly [language in RuntimeName]: SimulationBudget } = {
   go: { messages: 400_000, megabytes: 40 },
   javascript: { messages: 800_000, megabytes: 160 },
   python: { messages: 120_000, megabytes: 100, timersPerSecond: 13_000 },

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Chunk } from "./guest.ts";
+import type { Chunk } from "./simulated-process.ts";
 import { StdinPipe } from "./stdin-pipe.ts";
 
 function readAll(lines: readonly string[]): Chunk[] {

@@ -4,7 +4,7 @@
  * Messages that are queued together are read together. A line is split only if it exceeds Maelstrom's write
  * buffer.
  */
-import type { Chunk } from "./guest.ts";
+import type { Chunk } from "./simulated-process.ts";
 
 /**
  * `MAX_WRITE_LENGTH` is the buffer size of Java's `OutputStreamWriter`. `MAX_CHUNK_LENGTH` is the capacity of

@@ -1,4 +1,4 @@
-import type { GuestSystem } from "../host/guest.ts";
+import type { SimulatedSystem } from "../host/simulated-process.ts";
 import type { Identity } from "./fork-server.ts";
 
 const MIN_PID = 1_000;
@@ -6,7 +6,7 @@ const MIN_PID = 1_000;
 const FIRST_PIDS = 3_000_000;
 
 /** Returns the identities for the processes of one run. As on a real machine, no two have the same id. */
-export function createIdentities(): (system: GuestSystem) => Identity {
+export function createIdentities(): (system: SimulatedSystem) => Identity {
   let processCount = 0;
   return ({ random, sharedRandom }) => {
     processCount += 1;

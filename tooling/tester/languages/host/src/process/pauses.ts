@@ -3,18 +3,18 @@
  * out.
  */
 import type { Nanoseconds, Preemption } from "@gossip-glomers/trace";
-import type { GuestSystem } from "../host/guest.ts";
 import { PreemptionSchedule } from "../host/preemption-schedule.ts";
+import type { SimulatedSystem } from "../host/simulated-process.ts";
 import type { PlannedPause } from "./instrumentation.ts";
 
 export class Pauses {
-  readonly #system: GuestSystem;
+  readonly #system: SimulatedSystem;
   readonly #schedule: PreemptionSchedule;
   #isPausing = false;
   /** When the latest pause began. */
   #start: Nanoseconds = 0;
 
-  constructor(system: GuestSystem, maxPauseMs: number) {
+  constructor(system: SimulatedSystem, maxPauseMs: number) {
     this.#system = system;
     this.#schedule = new PreemptionSchedule(maxPauseMs, system.sharedRandom.split("preemption"));
   }

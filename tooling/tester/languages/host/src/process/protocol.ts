@@ -24,7 +24,7 @@
  *     answer LENGTH                                     go on with the turn, after a last effect `ask` or `more`
  *     inspect NOW 0                                     the run is over: report any remaining effects
  *
- * `process-guest.ts` applies these effects, and leaves all others to the language's `ProcessInstrumentation`:
+ * `lockstep-process.ts` applies these effects, and leaves all others to the language's `ProcessInstrumentation`:
  *
  *     out BYTES ..., err BYTES           a write, with a character for each byte
  *     exit CODE, signal NAME             the process has ended

@@ -3,7 +3,7 @@
 import type { TestOptions } from "@gossip-glomers/engine";
 import { OptionError } from "@gossip-glomers/engine/data";
 
-export interface GuestLimits {
+export interface WorkerLimits {
   /** How long one node may run without waiting, in real seconds. */
   readonly stepSeconds: number;
   /**
@@ -26,7 +26,7 @@ const STEP_LIMITS_PER_RUN = 30;
 const REAL_SECONDS_PER_VIRTUAL_SECOND = 10;
 
 /** @throws {OptionError} if a variable's value is not a number, or is too small */
-export function readGuestLimits(env: NodeJS.ProcessEnv): GuestLimits {
+export function readWorkerLimits(env: NodeJS.ProcessEnv): WorkerLimits {
   return {
     stepSeconds: readVariable(env, "GLOMERS_STEP_SECONDS", 0.1) ?? DEFAULT_STEP_SECONDS,
     memoryMegabytes: readVariable(env, "GLOMERS_MEMORY_MB", MIN_MEMORY_MEGABYTES) ?? DEFAULT_MEMORY_MEGABYTES,
@@ -45,6 +45,6 @@ function readVariable(env: NodeJS.ProcessEnv, name: string, min: number): number
  * Returns the real-time limit for a whole run. It catches runs whose steps each stay just under the step
  * limit.
  */
-export function getRunSeconds({ stepSeconds }: GuestLimits, { timeLimitSeconds }: TestOptions): number {
+export function getRunSeconds({ stepSeconds }: WorkerLimits, { timeLimitSeconds }: TestOptions): number {
   return STEP_LIMITS_PER_RUN * stepSeconds + REAL_SECONDS_PER_VIRTUAL_SECOND * timeLimitSeconds;
 }

@@ -2,19 +2,19 @@
 import type { CreateEnvironment, TestOptions } from "@gossip-glomers/engine";
 import type { SavedFile } from "@gossip-glomers/trace";
 import { isFolder } from "@gossip-glomers/trace/file-system";
-import { loadGoProgram } from "../go/run/go-guest.ts";
+import { loadGoProgram } from "../go/run/go-instance.ts";
 import { checkRacesAndLocks } from "../go/run/hooks-host.ts";
-import type { GuestProgram } from "../guest-program.ts";
-import { asGuests } from "../host/environment.ts";
-import type { CreateGuest } from "../host/guest.ts";
-import type { GuestHost } from "../host/guest-host.ts";
+import { asSimulatedProcesses } from "../host/environment.ts";
 import { findWidestReach, type IoReach } from "../host/io-reach.ts";
 import { type MachineView, showEmptyFolders } from "../host/machine-view.ts";
-import { loadJavaScript } from "../javascript/run/javascript-guest.ts";
-import { ThreadedGuest } from "../javascript/run/threaded-guest.ts";
-import { type LoadedPython, loadPython } from "../python/run/python-guest.ts";
+import type { CreateProcess } from "../host/simulated-process.ts";
+import type { VirtualHost } from "../host/virtual-host.ts";
+import { loadJavaScript } from "../javascript/run/javascript-process.ts";
+import { ThreadedProcess } from "../javascript/run/threaded-process.ts";
+import type { LoadableProgram } from "../loadable-program.ts";
+import { type LoadedPython, loadPython } from "../python/run/load-python.ts";
 import type { Recorder } from "../record/recorder.ts";
-import { loadRust } from "../rust/run/rust-guest.ts";
+import { loadRust } from "../rust/run/load-rust.ts";
 import { describeServerStack, loadServer } from "../server/load-server.ts";
 import { REAL_FILES } from "../server/real-files.ts";
 
@@ -51,7 +51,7 @@ export interface LoadedProgram {
    */
   describeStack(): readonly string[];
   /** Swaps in another program, reusing whatever is still valid. Returns null if it cannot. */
-  replace?(program: GuestProgram): LoadedProgram | null;
+  replace?(program: LoadableProgram): LoadedProgram | null;
   /** Ends the processes that the program keeps between runs. */
   close?(): void;
 }
@@ -63,7 +63,7 @@ export interface LoadedProgram {
  * @param dataDirectory - see `loadServer`
  * @throws {InvalidValue} if a server's module throws, or lacks an export
  */
-export async function loadProgram(program: GuestProgram, dataDirectory?: string): Promise<LoadedProgram> {
+export async function loadProgram(program: LoadableProgram, dataDirectory?: string): Promise<LoadedProgram> {
   switch (program.language) {
     case "go":
       return {
@@ -76,14 +76,14 @@ export async function loadProgram(program: GuestProgram, dataDirectory?: string)
     case "javascript": {
       const view = program.machine === undefined ? EMPTY_FOLDERS : REAL_FILES;
       if (program.mayBlock) {
-        const createThreadedGuest: CreateGuest = (system) =>
-          new ThreadedGuest(system, program, PROCESS_THREAD_URL);
-        return { prepareRun: () => asProcesses(createThreadedGuest, view), describeStack: () => [] };
+        const createThreadedProcess: CreateProcess = (system) =>
+          new ThreadedProcess(system, program, PROCESS_THREAD_URL);
+        return { prepareRun: () => asProcesses(createThreadedProcess, view), describeStack: () => [] };
       }
-      const { createGuest, prepareRecording, describeStack } = await loadJavaScript(program);
+      const { createProcess, prepareRecording, describeStack } = await loadJavaScript(program);
       return {
         prepareRun: (_options, omitsSourceLines) =>
-          asProcesses((system) => createGuest(system, omitsSourceLines), view),
+          asProcesses((system) => createProcess(system, omitsSourceLines), view),
         prepareRecording: async (_options, recorder) => asProcesses(await prepareRecording(recorder), view),
         describeStack,
       };
@@ -126,10 +126,10 @@ function wrapPython({ prepareRun, describeStack, replace, close }: LoadedPython)
 }
 
 /** Runs each node as a process with its own disk. */
-function asProcesses(createGuest: CreateGuest, view: MachineView = EMPTY_FOLDERS): CreateNodes {
+function asProcesses(createProcess: CreateProcess, view: MachineView = EMPTY_FOLDERS): CreateNodes {
   return (onStep) => {
-    const createEnvironment = asGuests(createGuest, onStep, view);
-    const hosts: GuestHost[] = [];
+    const createEnvironment = asSimulatedProcesses(createProcess, onStep, view);
+    const hosts: VirtualHost[] = [];
     return {
       environment(options) {
         const created = createEnvironment(options);

@@ -3,7 +3,7 @@
  * gets the same nodes as in a worker, so the run is the same.
  */
 import { type RunConfig, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
-import type { GuestProgram } from "../guest-program.ts";
+import type { LoadableProgram } from "../loadable-program.ts";
 import { removeDataDirectories } from "../server/data-directories.ts";
 import { loadProgram } from "./load-program.ts";
 import type { RunEnd } from "./worker-protocol.ts";
@@ -16,7 +16,7 @@ const idleListeners = new Map<string, readonly ((...args: unknown[]) => void)[]>
 
 /** Guests take over the thread's error handling, so only one call may be in progress at a time. */
 export async function runInThisThread(
-  program: GuestProgram,
+  program: LoadableProgram,
   config: Omit<RunConfig, "environment"> & { readonly omitsSourceLines?: boolean },
   dataDirectory?: string,
 ): Promise<{ readonly outcome: RunOutcome } & Required<Pick<RunEnd, "files" | "ioReach">>> {

@@ -8,7 +8,7 @@
 import { constants, cpSync, mkdtempSync } from "node:fs";
 import { join, relative } from "node:path";
 import { RunFolders } from "@gossip-glomers/simulator/node";
-import type { GuestWorker } from "./guest-worker.ts";
+import type { SimulationWorker } from "./simulation-worker.ts";
 
 /** Copies the user's files to a place below the empty folder `root`, and returns that place. */
 export type CopyProject = (root: string) => Promise<string>;
@@ -16,7 +16,7 @@ export type CopyProject = (root: string) => Promise<string>;
 /** The right to change the working directory. */
 export interface Turn {
   /** Registers a worker that will run the server's code. */
-  adopt(worker: GuestWorker): void;
+  adopt(worker: SimulationWorker): void;
   /**
    * Moves to the folder in which the server loads, and returns a new data directory. Packages load only once,
    * and may remember both folders, so both outlive the runs.
@@ -35,7 +35,7 @@ interface Project {
 /** The workers and project copies that were created since the process left the user's folder. */
 interface Absence {
   readonly userDirectory: string;
-  readonly workers: Set<GuestWorker>;
+  readonly workers: Set<SimulationWorker>;
   readonly projects: Map<CopyProject, Project>;
   latestRun?: RunFolders;
 }

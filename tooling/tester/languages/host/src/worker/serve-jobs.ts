@@ -1,7 +1,7 @@
 /**
  * The inside of a guest worker: a thread that simulates runs of one program, one job at a time.
  *
- * Guests run in a separate thread so that `guest-worker.ts` can terminate one that loops forever or exhausts
+ * Guests run in a separate thread so that `simulation-worker.ts` can terminate one that loops forever or exhausts
  * its memory.
  */
 import { accessSync, constants } from "node:fs";
@@ -18,7 +18,7 @@ import {
   WorkloadError,
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/trace";
-import type { GuestProgram } from "../guest-program.ts";
+import type { LoadableProgram } from "../loadable-program.ts";
 import { publishSlowProcess } from "../process/channel.ts";
 import { sumTrackedMegabytes } from "../process/memory.ts";
 import { Recorder } from "../record/recorder.ts";
@@ -63,7 +63,7 @@ export interface JobContext<Note> {
   /** The command's working directory. */
   readonly directory: string;
   /** The loaded program. All jobs get the same object until the worker loads another program. */
-  readonly program: GuestProgram;
+  readonly program: LoadableProgram;
   readonly signal: AbortSignal;
   simulate(config: SimulationConfig): Promise<SimulatedRun>;
   /**
@@ -142,7 +142,7 @@ function simulate(config: SimulationConfig, recordedNodes?: CreateNodes): Promis
     unsentEvents.push(event);
     config.trace?.write(event);
   };
-  return runGuests({ ...config, trace: { write } }, recordRun, recordedNodes);
+  return runOnWorker({ ...config, trace: { write } }, recordRun, recordedNodes);
 }
 
 function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
@@ -154,16 +154,16 @@ function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
     waitForMainThread();
   };
   const listEvents = () => [...sentBatches.flatMap(decodeBatch), ...unsentEvents];
-  return runGuests({ ...config, trace: { write } }, (runConfig) => streamRun(runConfig, listEvents));
+  return runOnWorker({ ...config, trace: { write } }, (runConfig) => streamRun(runConfig, listEvents));
 }
 
 /** Calls `run` with nodes that execute the loaded program. Reports the nodes' progress to the watchdog. */
-async function runGuests<End>(
+async function runOnWorker<End>(
   config: SimulationConfig,
   run: (config: RunConfig) => Promise<End>,
   recordedNodes?: CreateNodes,
 ): Promise<End & TestCase & Pick<RunEnd, "files" | "ioReach">> {
-  if (loaded === null) throw new Error("runGuests: the worker has no program");
+  if (loaded === null) throw new Error("runOnWorker: the worker has no program");
   const { options, seed } = config;
   const { status }: WorkerData = workerData;
   const nodeIndexes = new Map(options.nodes.map((node, index) => [node, index]));
@@ -208,7 +208,7 @@ function runUntimed<Result>(work: () => Result): Result {
 }
 
 /** Loading a server runs its module, which may throw, hang or print. */
-async function load(program: GuestProgram, dataDirectory: string | undefined): Promise<void> {
+async function load(program: LoadableProgram, dataDirectory: string | undefined): Promise<void> {
   const earlier = loaded;
   loaded = earlier?.replace?.(program) ?? null;
   if (loaded !== null) return;
@@ -328,7 +328,7 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
     status[SLOT.externalMegabytes] = process.memoryUsage().external / 2 ** 20 + sumTrackedMegabytes();
   }, REPORT_INTERVAL_MS).unref();
 
-  let loading: Promise<GuestProgram> | null = null;
+  let loading: Promise<LoadableProgram> | null = null;
   const serve = async (job: Job, hasService: boolean): Promise<void> => {
     controller = new AbortController();
     try {

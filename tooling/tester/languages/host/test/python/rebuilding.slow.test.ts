@@ -4,10 +4,10 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { asGuests } from "../../src/host/environment.ts";
+import { asSimulatedProcesses } from "../../src/host/environment.ts";
 import { ForkServer } from "../../src/process/fork-server.ts";
 import { buildPythonProgram } from "../../src/python/build/build.ts";
-import { type LoadedPython, loadPython } from "../../src/python/run/python-guest.ts";
+import { type LoadedPython, loadPython } from "../../src/python/run/load-python.ts";
 import { useTempDirectories } from "../temp-directories.ts";
 import { listPythons } from "../toolchains/python.ts";
 import { readReports } from "./run-python.ts";
@@ -33,7 +33,12 @@ for line in sys.stdin:
 `;
 
 function run(loaded: LoadedPython): Promise<RunOutcome> {
-  return runAndJudge({ options: OPTIONS, seed: 1, again: "", environment: asGuests(loaded.prepareRun(0)) });
+  return runAndJudge({
+    options: OPTIONS,
+    seed: 1,
+    again: "",
+    environment: asSimulatedProcesses(loaded.prepareRun(0)),
+  });
 }
 
 describe.each(listPythons())("a new version, with Python $version", { timeout: 60_000 }, (python) => {

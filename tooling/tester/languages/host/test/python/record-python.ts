@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { verifyFindings } from "@gossip-glomers/diagnostics/testing/proofs";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { expect, onTestFinished } from "vitest";
-import { asGuests } from "../../src/host/environment.ts";
+import { asSimulatedProcesses } from "../../src/host/environment.ts";
 import type { PythonProgram } from "../../src/python/program.ts";
-import { loadPython } from "../../src/python/run/python-guest.ts";
+import { loadPython } from "../../src/python/run/load-python.ts";
 import type { Recorder } from "../../src/record/recorder.ts";
 
 export function readFixture(name: string): string {
@@ -28,7 +28,7 @@ export function loadJudged(program: PythonProgram) {
     const args = typeof flags === "string" ? flags.split(" ") : flags;
     const workload = args[0] === "-w" ? [] : ["-w", "unique-ids"];
     const options = parseTestArguments([...workload, "--module", program.root, ...args]);
-    const environment = asGuests(loaded.prepareRun(options.preemptMs ?? 0, recorder));
+    const environment = asSimulatedProcesses(loaded.prepareRun(options.preemptMs ?? 0, recorder));
     const outcome = await runAndJudge({ options, seed, environment, ...(recorder && { trace: recorder }) });
     if (outcome.kind === "crashed") throw new Error(outcome.reason);
     expect(verifyFindings(outcome.judged.findings, outcome.events, () => []).problems).toEqual([]);

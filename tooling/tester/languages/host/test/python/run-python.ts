@@ -5,9 +5,9 @@ import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomer
 import type { SourceFile } from "@gossip-glomers/trace";
 import { describe, onTestFinished, test } from "vitest";
 import { readSource } from "../../src/files.ts";
-import { asGuests } from "../../src/host/environment.ts";
+import { asSimulatedProcesses } from "../../src/host/environment.ts";
 import type { PythonProgram } from "../../src/python/program.ts";
-import { loadPython } from "../../src/python/run/python-guest.ts";
+import { loadPython } from "../../src/python/run/load-python.ts";
 import { useTempDirectories } from "../temp-directories.ts";
 import { listPythons, type TestedPython } from "../toolchains/python.ts";
 
@@ -68,7 +68,7 @@ export function load(program: PythonProgram): Run {
   onTestFinished(loaded.close);
   return (flags = [], seed = 1) => {
     const options = parseTestArguments([...TEST, "--module", program.root, ...flags]);
-    const environment = asGuests(loaded.prepareRun(options.preemptMs ?? 0));
+    const environment = asSimulatedProcesses(loaded.prepareRun(options.preemptMs ?? 0));
     return runAndJudge({ options, seed, again: "", environment });
   };
 }

@@ -7,13 +7,13 @@ import { copyFolder } from "@gossip-glomers/config/stray-files";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { onTestFinished } from "vitest";
 import { readSource } from "../../src/files.ts";
-import { asGuests } from "../../src/host/environment.ts";
+import { asSimulatedProcesses } from "../../src/host/environment.ts";
 import type { Recorder } from "../../src/record/recorder.ts";
 import { hasHooks } from "../../src/rust/build/examine-executable.ts";
 import { compileShim, prepareHooks } from "../../src/rust/build/prepare-shim.ts";
 import { findToolchain } from "../../src/rust/build/toolchain.ts";
 import type { RustProgram } from "../../src/rust/program.ts";
-import { loadRust } from "../../src/rust/run/rust-guest.ts";
+import { loadRust } from "../../src/rust/run/load-rust.ts";
 import { canTest } from "../toolchains/languages.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
@@ -86,7 +86,7 @@ export function load(program: RustProgram, ...args: string[]): Run {
   return (flags = "", seed = 1, recorder) => {
     const words = `${TEST} ${flags}`.trim().split(" ");
     const options = parseTestArguments([...words, "--module", program.root]);
-    const environment = asGuests(loaded.prepareRun(options.preemptMs ?? 0, true, recorder));
+    const environment = asSimulatedProcesses(loaded.prepareRun(options.preemptMs ?? 0, true, recorder));
     return runAndJudge({ options, seed, again: "", environment, ...(recorder && { trace: recorder }) });
   };
 }

@@ -4,9 +4,9 @@ import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { useTempDirectories } from "../../../test/temp-directories.ts";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "../../../test/toolchains/go.ts";
-import { asGuests } from "../../host/environment.ts";
+import { asSimulatedProcesses } from "../../host/environment.ts";
 import { createInstrumenter } from "../instrumenter.ts";
-import { type GoProgram, loadGoProgram } from "../run/go-guest.ts";
+import { type GoProgram, loadGoProgram } from "../run/go-instance.ts";
 import { buildGoProgram, type Instrumenter } from "./build.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -53,7 +53,7 @@ async function readFirstLog(program: GoProgram): Promise<string | undefined> {
     options,
     seed: 1,
     again: "",
-    environment: asGuests(loadGoProgram(program)),
+    environment: asSimulatedProcesses(loadGoProgram(program)),
   });
   return events.find((event) => event.kind === "log")?.line;
 }

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { BuildCache, findCacheFolder } from "../../build-cache.ts";
 import { readSource } from "../../files.ts";
-import type { GoProgram } from "../run/go-guest.ts";
+import type { GoProgram } from "../run/go-instance.ts";
 import { compileWasm, type WasmModule } from "../run/webassembly.ts";
 import { createGoFailure, explainBuildFailure, requireGoFiles, requireMainPackage } from "./build-failure.ts";
 import { listBuildNotices, listReleaseNotices } from "./build-notices.ts";

@@ -63,7 +63,7 @@ function listPatches(minorVersion: number): Patch[] {
       statement: `if startingStackSize == ${STARTING_STACK_BYTES} { return }`,
     },
     // `Since` and `Until` read only the monotonic clock. Make them call `Now` first, because that call
-    // advances the clock. See `GoGuest`.
+    // advances the clock. See `GoInstance`.
     { file: "time/time.go", declaration: "func Since(t Time)", statement: "Now()" },
     { file: "time/time.go", declaration: "func Until(t Time)", statement: "Now()" },
     {

@@ -31,7 +31,7 @@ import {
 } from "../../record/drafts.ts";
 import type { ProcessLog } from "../../record/process-log.ts";
 import type { ProcessObserver } from "../../record/recorder.ts";
-import type { GoProcess } from "../run/go-guest.ts";
+import type { GoProcess } from "../run/go-instance.ts";
 import { findAuthorFrame } from "../run/source-lines.ts";
 import { parseAccess, ReplacedValues } from "./accesses.ts";
 import { CallStack } from "./call-stack.ts";

@@ -6,7 +6,7 @@ import { parseConcurrencyFault, parsePreemption } from "@gossip-glomers/trace";
 import { PreemptionSchedule } from "../../host/preemption-schedule.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import { ProcessRecorder } from "../record/process-recorder.ts";
-import type { CreateInstrumentation, GoProcess, Instrumentation } from "./go-guest.ts";
+import type { CreateInstrumentation, GoProcess, Instrumentation } from "./go-instance.ts";
 import { FIRST_INSTRUMENTATION_CALL } from "./host-calls.ts";
 import { findAuthorFrame } from "./source-lines.ts";
 

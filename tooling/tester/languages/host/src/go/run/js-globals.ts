@@ -3,7 +3,6 @@
  * `crypto` and `Date`. The standard streams do not come through here, but through `HOST_CALLS`.
  */
 import type { Random } from "@gossip-glomers/simulator/host";
-import type { GuestSystem } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
 import {
   type FileStatus,
@@ -11,6 +10,7 @@ import {
   type SeekOrigin,
   STANDARD_STREAMS,
 } from "../../host/process-files.ts";
+import type { SimulatedSystem } from "../../host/simulated-process.ts";
 
 /** Linux's values. Go reads them from `fs.constants`, so any distinct bits would work. */
 const OPEN_FLAGS = {
@@ -45,7 +45,11 @@ const PID_COUNT = 32_768 - FIRST_PID;
 /** Queues a call to a Go callback, with Node-style `(error, result)` arguments. */
 export type QueueCallback = (callback: unknown, args: readonly unknown[]) => void;
 
-export function createJsGlobals(system: GuestSystem, random: Random, queueCallback: QueueCallback): object {
+export function createJsGlobals(
+  system: SimulatedSystem,
+  random: Random,
+  queueCallback: QueueCallback,
+): object {
   const { files } = system;
   const getUserId = (): number => USER_ID;
   return {
@@ -76,7 +80,7 @@ export function fillRandomly(bytes: Uint8Array, random: Random): void {
   for (let index = 0; index < bytes.length; index++) bytes[index] = random.integer(256);
 }
 
-function createFileSystem(system: GuestSystem, queueCallback: QueueCallback): object {
+function createFileSystem(system: SimulatedSystem, queueCallback: QueueCallback): object {
   const { files } = system;
   /** Wraps a system call as a Node-style `fs` function, whose last argument is a callback. */
   function withCallback<Args extends unknown[]>(systemCall: (...args: Args) => unknown) {

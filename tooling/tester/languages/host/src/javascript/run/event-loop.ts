@@ -14,7 +14,7 @@ import {
   type Scheduled,
 } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds, TimerOrigin } from "@gossip-glomers/trace";
-import { RunAborted } from "../../host/guest.ts";
+import { RunAborted } from "../../host/simulated-process.ts";
 import type { ProcessSystem } from "./process-system.ts";
 import type { SourceLocator } from "./source-locator.ts";
 import { BIN_ADVICE, UnsupportedError } from "./unsupported.ts";

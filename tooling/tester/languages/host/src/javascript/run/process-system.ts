@@ -1,9 +1,9 @@
-import type { GuestSystem } from "../../host/guest.ts";
+import type { SimulatedSystem } from "../../host/simulated-process.ts";
 
-/** The parts of `GuestSystem` that a JavaScript process uses. */
+/** The parts of `SimulatedSystem` that a JavaScript process uses. */
 export interface ProcessSystem
   extends Omit<
-    GuestSystem,
+    SimulatedSystem,
     | "sharedRandom"
     | "noteReading"
     | "reportFault"

@@ -1,17 +1,17 @@
 /**
  * Runs a process in a separate thread, so that it can block on stdin. Forwards system calls to
- * `threaded-guest.ts`.
+ * `threaded-process.ts`.
  */
 import { setImmediate } from "node:timers";
 import { assertFunction, Random, type Scheduled, type WallTime } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds, SourceLocation, TimerOrigin } from "@gossip-glomers/trace";
-import { RunAborted } from "../../host/guest.ts";
 import { DiskError, MemoryDisk } from "../../host/memory-disk.ts";
 import { ProcessFiles } from "../../host/process-files.ts";
-import { loadJavaScript } from "./javascript-guest.ts";
+import { RunAborted } from "../../host/simulated-process.ts";
+import { loadJavaScript } from "./javascript-process.ts";
 import { LockstepChannel } from "./lockstep-channel.ts";
 import type { ProcessSystem } from "./process-system.ts";
-import type { Command, SystemCall, ThreadData } from "./threaded-guest.ts";
+import type { Command, SystemCall, ThreadData } from "./threaded-process.ts";
 
 /** Takes turns until the simulator terminates this thread. */
 export async function runProcessThread(data: ThreadData): Promise<void> {
@@ -19,8 +19,8 @@ export async function runProcessThread(data: ThreadData): Promise<void> {
   const system = new RemoteSystem(data, channel);
   // Creating the process makes system calls, so it has to wait for the first turn.
   const start = channel.receive();
-  const { createGuest } = await loadJavaScript(data.program);
-  const guest = createGuest(system);
+  const { createProcess } = await loadJavaScript(data.program);
+  const guest = createProcess(system);
 
   // Each turn is a callback of the event loop, so that the program's ticks and microtasks follow in Node's order.
   function takeTurn(command: Command): void {

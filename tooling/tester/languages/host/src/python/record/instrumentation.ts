@@ -9,7 +9,7 @@ import {
   type SourceLocation,
   WAIT_KINDS,
 } from "@gossip-glomers/trace";
-import type { Chunk, GuestSystem } from "../../host/guest.ts";
+import type { Chunk, SimulatedSystem } from "../../host/simulated-process.ts";
 import type { PlannedPause, ProcessInstrumentation } from "../../process/instrumentation.ts";
 import { Pauses } from "../../process/pauses.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
@@ -31,7 +31,7 @@ export interface InstrumentationOptions {
 }
 
 export class PythonInstrumentation implements ProcessInstrumentation {
-  readonly #system: GuestSystem;
+  readonly #system: SimulatedSystem;
   readonly #compiler: Compiler;
   readonly #files: SourceFiles;
   readonly #pauses: Pauses;
@@ -43,7 +43,7 @@ export class PythonInstrumentation implements ProcessInstrumentation {
   readonly #turnTimes: Nanoseconds[] = [];
   readonly #waiters: Waiter[] = [];
 
-  constructor(system: GuestSystem, { program, compiler, maxPauseMs, recorder }: InstrumentationOptions) {
+  constructor(system: SimulatedSystem, { program, compiler, maxPauseMs, recorder }: InstrumentationOptions) {
     this.#system = system;
     this.#compiler = compiler;
     this.#files = new SourceFiles(program);

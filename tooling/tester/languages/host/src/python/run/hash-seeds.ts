@@ -3,7 +3,7 @@
  * nodes and runs. Forks inherit the seed, so each value needs its own fork server, and we use only a few.
  */
 import { getOrAdd } from "@gossip-glomers/trace";
-import type { GuestSystem } from "../../host/guest.ts";
+import type { SimulatedSystem } from "../../host/simulated-process.ts";
 
 const HASH_SEED_COUNT = 6;
 
@@ -16,7 +16,7 @@ const HASH_SEEDS_PER_RUN = 2;
  * Returns a function that gives each node its `PYTHONHASHSEED`. The run's seed selects two values, and the
  * nodes alternate between them.
  */
-export function createHashSeeds(): (system: GuestSystem) => string {
+export function createHashSeeds(): (system: SimulatedSystem) => string {
   const indexes = new Map<string, number>();
   return ({ node, sharedRandom }) => {
     const first = sharedRandom.split("hash seed").integer(HASH_SEED_COUNT);

@@ -19,7 +19,7 @@
  *     timer                        a timer is due in this turn
  */
 import type { SourceLocation } from "@gossip-glomers/trace";
-import type { Chunk, GuestSystem } from "../../host/guest.ts";
+import type { Chunk, SimulatedSystem } from "../../host/simulated-process.ts";
 import type { PlannedPause, ProcessInstrumentation } from "../../process/instrumentation.ts";
 import { Pauses } from "../../process/pauses.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
@@ -46,7 +46,7 @@ export interface InstrumentationOptions {
 }
 
 export class RustInstrumentation implements ProcessInstrumentation {
-  readonly #system: GuestSystem;
+  readonly #system: SimulatedSystem;
   readonly #frames: FrameTable;
   readonly #senders: Senders;
   readonly #statements: StatementTable;
@@ -63,7 +63,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
    */
   #hasTimer = false;
 
-  constructor(system: GuestSystem, options: InstrumentationOptions) {
+  constructor(system: SimulatedSystem, options: InstrumentationOptions) {
     const { frames, reader, statements, maxPauseMs, recorder } = options;
     this.#system = system;
     this.#frames = frames;

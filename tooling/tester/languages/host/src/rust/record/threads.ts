@@ -3,7 +3,7 @@
  * a message, any thread that runs later in the turn was spawned or woken to handle that message.
  */
 import type { Nanoseconds } from "@gossip-glomers/trace";
-import type { Chunk } from "../../host/guest.ts";
+import type { Chunk } from "../../host/simulated-process.ts";
 
 const MAX_OVERTAKERS = 16;
 const MAX_QUEUED_MESSAGES = 50;

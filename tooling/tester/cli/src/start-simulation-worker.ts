@@ -7,4 +7,4 @@ import module from "node:module";
 if ("enableCompileCache" in module && typeof module.enableCompileCache === "function") {
   module.enableCompileCache();
 }
-await import("./guest-worker.ts");
+await import("./simulation-worker.ts");

@@ -10,8 +10,8 @@
 import { AsyncResource } from "node:async_hooks";
 import { posix } from "node:path";
 import { getOrAdd } from "@gossip-glomers/trace";
-import type { Chunk, Guest } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
+import type { Chunk, SimulatedProcess } from "../../host/simulated-process.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import { createHooks, HOOKS_GLOBAL } from "../record/hooks.ts";
 import { ScriptRecorder } from "../record/script-recorder.ts";
@@ -36,9 +36,9 @@ import { Unsupported, UnsupportedError } from "./unsupported.ts";
 const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedJavaScript {
-  readonly createGuest: (system: ProcessSystem, omitsSourceLines?: boolean) => Guest;
+  readonly createProcess: (system: ProcessSystem, omitsSourceLines?: boolean) => SimulatedProcess;
   /** Instruments the program on demand, so that other runs have no recording overhead. */
-  readonly prepareRecording: (recorder: Recorder) => Promise<(system: ProcessSystem) => Guest>;
+  readonly prepareRecording: (recorder: Recorder) => Promise<(system: ProcessSystem) => SimulatedProcess>;
   /** Formats the program's frames on the current stack, innermost first. */
   describeStack(): readonly string[];
 }
@@ -84,13 +84,13 @@ export async function loadJavaScript(program: JavaScriptProgram): Promise<Loaded
     return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
   };
   return {
-    createGuest: (system, omitsSourceLines = false) =>
-      new JavaScriptGuest(system, shared, scripts, omitsSourceLines),
+    createProcess: (system, omitsSourceLines = false) =>
+      new JavaScriptProcess(system, shared, scripts, omitsSourceLines),
     async prepareRecording(recorder) {
       const { instrumentModule, instrumentProgram } = await import("../record/instrument-program.ts");
       const instrumented = compileScripts(await instrumentProgram(program.modules), instrumentModule);
       return (system) => {
-        const guest = new JavaScriptGuest(system, shared, instrumented, false);
+        const guest = new JavaScriptProcess(system, shared, instrumented, false);
         guest.reportTo(recorder.addProcess(system, (log) => new ScriptRecorder(log, locator)));
         return guest;
       };
@@ -123,7 +123,7 @@ interface SharedParts {
   readonly realHandleMethods: readonly string[];
 }
 
-class JavaScriptGuest implements Guest {
+class JavaScriptProcess implements SimulatedProcess {
   readonly #realms: RealmPool;
   readonly #loaded: LoadedRealm;
   readonly #streams: StandardStreams;

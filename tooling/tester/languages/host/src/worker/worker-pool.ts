@@ -1,11 +1,11 @@
 /** Gives each job a worker that has loaded the program, and keeps that worker for the next job. */
 import { getOrAdd, type SourceFile } from "@gossip-glomers/trace";
 import { readImportedSource } from "../files.ts";
-import type { GuestProgram } from "../guest-program.ts";
+import type { LoadableProgram } from "../loadable-program.ts";
 import { realTimers } from "../real-timers.ts";
 import { hasRealModules } from "../server/program.ts";
-import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
 import { type CopyProject, type Turn, withScratchDirectory } from "./scratch-directory.ts";
+import { type JobListener, SimulationWorker, type WorkerOptions } from "./simulation-worker.ts";
 import type { JobResult, JobService, TestCase } from "./worker-protocol.ts";
 
 /** How long to keep an idle worker. Reusing it saves compiling and optimizing the code again. */
@@ -14,7 +14,7 @@ const IDLE_TIMEOUT_MS = 10_000;
 type Variables = Readonly<Record<string, string>>;
 
 export interface PoolOptions extends WorkerOptions {
-  readonly program: GuestProgram;
+  readonly program: LoadableProgram;
   /** Whether to share workers with the other pools that set this, if their programs are of the same kind. */
   readonly sharesWorkers?: boolean;
   /** Called once per job. */
@@ -24,9 +24,9 @@ export interface PoolOptions extends WorkerOptions {
 }
 
 class IdleWorkers {
-  readonly #timers = new Map<GuestWorker, NodeJS.Timeout>();
+  readonly #timers = new Map<SimulationWorker, NodeJS.Timeout>();
 
-  add(worker: GuestWorker): void {
+  add(worker: SimulationWorker): void {
     const retire = (): void => {
       this.#timers.delete(worker);
       worker.end();
@@ -35,7 +35,7 @@ class IdleWorkers {
   }
 
   /** @param program - prefer a worker that has loaded it, because its code is already optimized there */
-  take(program?: GuestProgram): GuestWorker | null {
+  take(program?: LoadableProgram): SimulationWorker | null {
     const workers = [...this.#timers.keys()];
     const loaded = workers.filter((worker) => worker.program === program);
     for (const worker of [...loaded, ...workers]) {
@@ -62,7 +62,7 @@ function getServerWorkers({ directory, limits }: WorkerOptions, env: Variables =
 }
 
 /** Returns an idle worker that can load a server with these variables, if there is one. */
-export function takeServerWorker(options: WorkerOptions, env: Variables): GuestWorker | null {
+export function takeServerWorker(options: WorkerOptions, env: Variables): SimulationWorker | null {
   return getServerWorkers(options, env).take();
 }
 
@@ -80,7 +80,7 @@ function selectIdleWorkers(options: PoolOptions): IdleWorkers {
   return program.language === "server" ? getServerWorkers(options, program.env) : new IdleWorkers();
 }
 
-function needsScratchDirectory(program: GuestProgram): boolean {
+function needsScratchDirectory(program: LoadableProgram): boolean {
   return program.language === "server" && hasRealModules(program);
 }
 
@@ -88,7 +88,7 @@ function needsScratchDirectory(program: GuestProgram): boolean {
  * The workers of one program. Each running job gets a worker, so the callers' concurrency determines the pool
  * size.
  */
-export class GuestPool {
+export class WorkerPool {
   readonly #options: PoolOptions;
   readonly #idle: IdleWorkers;
   readonly #copyProject: CopyProject;
@@ -98,8 +98,8 @@ export class GuestPool {
    * @throws {InvalidValue} if a server's module throws, or lacks an export
    * @throws {NeedsIsolation} if that module cannot be evaluated twice
    */
-  static async create(options: PoolOptions, firstWorker?: GuestWorker): Promise<GuestPool> {
-    const pool = new GuestPool(options);
+  static async create(options: PoolOptions, firstWorker?: SimulationWorker): Promise<WorkerPool> {
+    const pool = new WorkerPool(options);
     await pool.#withWorker(async () => {}, firstWorker);
     return pool;
   }
@@ -110,7 +110,7 @@ export class GuestPool {
     this.#copyProject = options.copyProject ?? (async (root) => root);
   }
 
-  get program(): GuestProgram {
+  get program(): LoadableProgram {
     return this.#options.program;
   }
 
@@ -148,7 +148,10 @@ export class GuestPool {
   }
 
   /** Calls `use` with a worker that has loaded the program. */
-  #withWorker<Result>(use: (worker: GuestWorker) => Promise<Result>, given?: GuestWorker): Promise<Result> {
+  #withWorker<Result>(
+    use: (worker: SimulationWorker) => Promise<Result>,
+    given?: SimulationWorker,
+  ): Promise<Result> {
     const { program, directory } = this.#options;
     const work = async (turn?: Turn): Promise<Result> => {
       const worker = given ?? this.#takeWorker();
@@ -162,18 +165,18 @@ export class GuestPool {
     return needsScratchDirectory(program) ? withScratchDirectory(this.#copyProject, work) : work();
   }
 
-  #takeWorker(): GuestWorker {
-    return this.#idle.take(this.program) ?? new GuestWorker(this.#options);
+  #takeWorker(): SimulationWorker {
+    return this.#idle.take(this.program) ?? new SimulationWorker(this.#options);
   }
 
   /** Removes a worker from the pool. The caller may load another program into it. */
-  takeIdleWorker(): GuestWorker | null {
+  takeIdleWorker(): SimulationWorker | null {
     return this.#idle.take();
   }
 }
 
 /** Reads a file that the program has imported during a run, in the languages that allow this. */
-function readLateSource(program: GuestProgram, file: string): SourceFile | undefined {
+function readLateSource(program: LoadableProgram, file: string): SourceFile | undefined {
   if (program.language === "python") return readImportedSource(file, program.root, program.directory);
   if (program.language !== "javascript" || program.lateRoot === undefined) return undefined;
   return readImportedSource(file, program.lateRoot.folder, program.lateRoot.directory);

@@ -1,8 +1,8 @@
 /**
  * The interface between the simulator and a guest: an unmodified program that runs in virtual time.
  *
- * A guest runs only while the host calls it, through `Guest` or a timer's callback, and returns once it has to
- * wait. It gets time, randomness and I/O from its `GuestSystem` alone, so a run is a function of the seed.
+ * A guest runs only while the host calls it, through `SimulatedProcess` or a timer's callback, and returns once it has to
+ * wait. It gets time, randomness and I/O from its `SimulatedSystem` alone, so a run is a function of the seed.
  */
 
 import type { ExceptionLog, Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
@@ -13,10 +13,10 @@ import type { ProcessFiles } from "./process-files.ts";
  * The guest runtimes. A `server` is a JavaScript module that exports a `server` function, and has no stdin or
  * stdout.
  */
-export type GuestLanguage = "go" | "javascript" | "python" | "rust" | "server";
+export type RuntimeName = "go" | "javascript" | "python" | "rust" | "server";
 
 /** The simulated operating system. A node gets a new instance each time it starts. */
-export interface GuestSystem {
+export interface SimulatedSystem {
   /**
    * The node's name, such as `n0`, for use in the host's messages. The program itself learns its name from
    * `init`.
@@ -101,7 +101,7 @@ export interface Chunk {
 }
 
 /** One process of a program. */
-export interface Guest {
+export interface SimulatedProcess {
   /**
    * Whether the program is known to split its input into messages. If so, the host delivers one message per
    * chunk.
@@ -121,7 +121,7 @@ export interface Guest {
 }
 
 /** Creates a process without running it. Called for each node, and again whenever a node restarts. */
-export type CreateGuest = (system: GuestSystem) => Guest;
+export type CreateProcess = (system: SimulatedSystem) => SimulatedProcess;
 
 /**
  * Thrown to unwind a guest's stack when the run is over. The guest need not catch this error, and must not

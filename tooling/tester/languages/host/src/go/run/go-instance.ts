@@ -9,8 +9,13 @@
 import { StringDecoder } from "node:string_decoder";
 import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
 import { NS_PER_MS, NS_PER_SECOND, type SourceFile } from "@gossip-glomers/trace";
-import type { Chunk, CreateGuest, Guest, GuestSystem } from "../../host/guest.ts";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
+import type {
+  Chunk,
+  CreateProcess,
+  SimulatedProcess,
+  SimulatedSystem,
+} from "../../host/simulated-process.ts";
 import { writeCommandLine } from "./command-line.ts";
 import { GoMemory, wordAt } from "./go-memory.ts";
 import { FIRST_INSTRUMENTATION_CALL, HOST_CALLS, HOST_EVENTS } from "./host-calls.ts";
@@ -68,13 +73,13 @@ export interface Instrumentation {
   beforeRead?(): void;
   /** Called when all goroutines are blocked and no goroutine is waiting for stdin. */
   whenNotReading?(): void;
-  /** See `Guest.inspect`. */
+  /** See `SimulatedProcess.inspect`. */
   inspect?(): void;
 }
 
 /** The parts of a process that its `Instrumentation` may use. */
 export interface GoProcess {
-  readonly system: GuestSystem;
+  readonly system: SimulatedSystem;
   readonly memory: GoMemory;
   /** Calls a function from `js.FuncOf`, and runs the program until it waits again. */
   invokeCallback(id: number): void;
@@ -102,13 +107,13 @@ interface CallbackEvent {
   readonly args: readonly unknown[];
 }
 
-export function loadGoProgram(program: GoProgram, instrument?: CreateInstrumentation): CreateGuest {
+export function loadGoProgram(program: GoProgram, instrument?: CreateInstrumentation): CreateProcess {
   const shared: SharedState = { program, sourceLines: new SourceLines(program.ownFiles, program.sources) };
-  return (system) => new GoGuest(system, shared, instrument);
+  return (system) => new GoInstance(system, shared, instrument);
 }
 
-class GoGuest implements Guest, GoProcess {
-  readonly system: GuestSystem;
+class GoInstance implements SimulatedProcess, GoProcess {
+  readonly system: SimulatedSystem;
   readonly #shared: SharedState;
   readonly #random: Random;
   readonly #memory = new GoMemory();
@@ -134,7 +139,7 @@ class GoGuest implements Guest, GoProcess {
   #isWaitingForInput = false;
   #hasExited = false;
 
-  constructor(system: GuestSystem, shared: SharedState, instrument: CreateInstrumentation | undefined) {
+  constructor(system: SimulatedSystem, shared: SharedState, instrument: CreateInstrumentation | undefined) {
     this.system = system;
     this.#shared = shared;
     this.#random = system.random.split("go");

@@ -2,10 +2,10 @@
  * Runs an unmodified Rust program as a guest. A fork server loads the shim, and then forks one process per
  * node.
  */
-import type { CreateGuest } from "../../host/guest.ts";
+import type { CreateProcess } from "../../host/simulated-process.ts";
 import type { ForkServer, ServerCommand } from "../../process/fork-server.ts";
 import { createIdentities } from "../../process/identities.ts";
-import { DATA_DIRECTORY, ProcessGuest } from "../../process/process-guest.ts";
+import { DATA_DIRECTORY, LockstepProcess } from "../../process/lockstep-process.ts";
 import { ProtocolError, readString } from "../../process/protocol.ts";
 import { ServerPool } from "../../process/server-pool.ts";
 import { SharedCore } from "../../process/shared-core.ts";
@@ -18,7 +18,7 @@ import { StatementTable } from "../record/statements.ts";
 
 export interface LoadedRust {
   /** Called once per run. With a `maxPauseMs` of 0, no thread is paused. */
-  prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateGuest;
+  prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateProcess;
   /** Stops the fork servers. They also stop when the thread exits. */
   close(): void;
 }
@@ -38,7 +38,7 @@ export function loadRust(program: RustProgram): LoadedRust {
   const reader = new SourceReader(program.sources.values());
   const statements = new StatementTable();
 
-  function prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateGuest {
+  function prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateProcess {
     const chooseIdentity = createIdentities();
     const detail = chooseDetail(omitsSourceLines, recorder);
     const core = new SharedCore(getSideServer);
@@ -53,7 +53,7 @@ export function loadRust(program: RustProgram): LoadedRust {
         recorder,
       });
       const fork = () => server.fork(identity);
-      return new ProcessGuest(system, { fork, instrumentation, directory, core });
+      return new LockstepProcess(system, { fork, instrumentation, directory, core });
     };
   }
 

@@ -8,7 +8,7 @@
 import { extname } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { readHead } from "@gossip-glomers/trace/file-system";
-import type { GoProgram } from "./go/run/go-guest.ts";
+import type { GoProgram } from "./go/run/go-instance.ts";
 import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram, OtherRuntime } from "./javascript/run/program.ts";
 import type { PythonProgram } from "./python/program.ts";
@@ -20,10 +20,10 @@ import type { ServerProgram } from "./server/program.ts";
  * A built program. It must survive `structuredClone`: plain data, typed arrays and a `WebAssembly.Module` do,
  * functions and instances of classes do not.
  */
-export type GuestProgram =
+export type LoadableProgram =
   ({ readonly language: "go" } & GoProgram) | JavaScriptProgram | PythonProgram | RustProgram | ServerProgram;
 
-export interface GuestBuildOptions {
+export interface ModuleBuildOptions {
   /** The user's working directory. Source locations are relative to it. */
   readonly directory: string;
   /** The variables of `--env`. */
@@ -47,9 +47,9 @@ const HEAD_BYTES = 200;
 export async function buildGoGuest(
   path: string,
   args: readonly string[],
-  options: GuestBuildOptions,
+  options: ModuleBuildOptions,
   signal?: AbortSignal,
-): Promise<GuestProgram> {
+): Promise<LoadableProgram> {
   const { buildGoProgram } = await import("./go/build/build.ts");
   const { createInstrumenter } = await import("./go/instrumenter.ts");
   const instrumenter = createInstrumenter(options.notify);
@@ -61,7 +61,7 @@ export async function buildGoGuest(
 export async function buildJavaScriptGuest(
   path: string,
   args: readonly string[],
-  options: GuestBuildOptions,
+  options: ModuleBuildOptions,
   otherRuntime: OtherRuntime | null,
 ): Promise<JavaScriptProgram> {
   const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
@@ -77,7 +77,7 @@ export async function readJavaScriptFiles(entry: string): Promise<readonly strin
 export async function buildPythonGuest(
   path: string,
   args: readonly string[],
-  options: GuestBuildOptions,
+  options: ModuleBuildOptions,
 ): Promise<PythonProgram> {
   const { buildPythonProgram } = await import("./python/build/build.ts");
   return buildPythonProgram(path, args, options);
@@ -86,7 +86,7 @@ export async function buildPythonGuest(
 export async function buildServerGuest(
   path: string,
   args: readonly string[],
-  options: GuestBuildOptions,
+  options: ModuleBuildOptions,
 ): Promise<ServerProgram> {
   const { buildServerProgram } = await import("./server/build-server.ts");
   return buildServerProgram(path, args, options);
@@ -95,7 +95,7 @@ export async function buildServerGuest(
 /** Builds a `server` module as a standalone program, so that each node has its own globals. */
 export async function buildIsolatedServerGuest(
   server: IsolatedServer,
-  options: GuestBuildOptions,
+  options: ModuleBuildOptions,
 ): Promise<JavaScriptProgram> {
   const { buildIsolatedServer } = await import("./server/build-isolated.ts");
   return buildIsolatedServer(server, options);

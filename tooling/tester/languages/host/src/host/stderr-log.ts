@@ -5,13 +5,13 @@
 
 import { classifyOverlongLine } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds, NodeFault } from "@gossip-glomers/trace";
-import { GuestOutput, MAX_LINE_LENGTH, type OutputQuota } from "./guest-output.ts";
+import { MAX_LINE_LENGTH, type OutputQuota, ProcessOutput } from "./process-output.ts";
 
 /** A step that logs more lines than this is assumed to be an infinite loop. */
 const MAX_LINES_PER_STEP = 500_000;
 
-export class GuestLog {
-  readonly output: GuestOutput;
+export class StderrLog {
+  readonly output: ProcessOutput;
   readonly #quota: OutputQuota;
   readonly #reportFault: (fault: NodeFault) => void;
   #isDropping = false;
@@ -25,7 +25,7 @@ export class GuestLog {
   constructor(quota: OutputQuota, onLine: (line: string) => void, reportFault: (fault: NodeFault) => void) {
     this.#quota = quota;
     this.#reportFault = reportFault;
-    this.output = new GuestOutput(
+    this.output = new ProcessOutput(
       (line) => {
         if (!this.#isDropping) onLine(line);
       },

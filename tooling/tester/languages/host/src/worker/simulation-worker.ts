@@ -5,7 +5,7 @@ import { InvalidValue, type RealTimeNeed, WorkloadError } from "@gossip-glomers/
 import { explainStop, type StopCause, Watchdog } from "@gossip-glomers/engine/watchdog";
 import type { TraceEvent } from "@gossip-glomers/trace";
 import { isBeingDebugged } from "../debugger.ts";
-import type { GuestProgram } from "../guest-program.ts";
+import type { LoadableProgram } from "../loadable-program.ts";
 import { readProcessMegabytes } from "../process/memory.ts";
 import { realTimers } from "../real-timers.ts";
 import { LoadError } from "../server/load-error.ts";
@@ -13,7 +13,7 @@ import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
 import { decodeBatch } from "./event-batch.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
-import { type GuestLimits, getRunSeconds } from "./limits.ts";
+import { getRunSeconds, type WorkerLimits } from "./limits.ts";
 import {
   type BlockingReport,
   decodeTestCase,
@@ -74,23 +74,23 @@ export interface WorkerOptions {
    * calls `runProcessThread`.
    */
   readonly url: URL;
-  readonly limits: GuestLimits;
+  readonly limits: WorkerLimits;
   /** The command's working directory. */
   readonly directory: string;
 }
 
 let workerCount = 0;
 
-export class GuestWorker {
+export class SimulationWorker {
   /** `interruptWorker` finds the thread by this name, so it must be unique in the process. */
   readonly #name = `glomers guest ${threadId}.${++workerCount}.`;
   readonly #status = new Int32Array(
     new SharedArrayBuffer(Object.keys(SLOT).length * Int32Array.BYTES_PER_ELEMENT),
   );
-  readonly #limits: GuestLimits;
+  readonly #limits: WorkerLimits;
   readonly #thread: Worker;
   readonly #results = new MessageChannel();
-  #program: GuestProgram | null = null;
+  #program: LoadableProgram | null = null;
   #hasEnded = false;
 
   constructor({ url, limits }: WorkerOptions) {
@@ -123,7 +123,7 @@ export class GuestWorker {
    * @throws {NeedsIsolation} if it cannot be evaluated twice
    * @throws {Error} if it exits or exceeds a limit
    */
-  async load(program: GuestProgram, directory: string, dataDirectory?: string): Promise<void> {
+  async load(program: LoadableProgram, directory: string, dataDirectory?: string): Promise<void> {
     if (program === this.#program) return;
     this.#program = program;
     this.#send({ kind: "load", program, directory, dataDirectory });
@@ -148,7 +148,7 @@ export class GuestWorker {
     }
   }
 
-  get program(): GuestProgram | null {
+  get program(): LoadableProgram | null {
     return this.#program;
   }
 
@@ -337,7 +337,7 @@ function describeStop(
   cause: StopCause,
   node: string | undefined,
   frames: readonly string[],
-  language: GuestProgram["language"] | undefined,
+  language: LoadableProgram["language"] | undefined,
 ): string {
   const [problem, advice] = explainStop(cause, node);
   const stack = frames.length === 0 ? [] : ["It was running:", ...frames.map((frame) => `  at ${frame}`)];

@@ -3,10 +3,10 @@
  * for each node.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { CreateGuest } from "../../host/guest.ts";
+import type { CreateProcess } from "../../host/simulated-process.ts";
 import type { ServerCommand } from "../../process/fork-server.ts";
 import { createIdentities } from "../../process/identities.ts";
-import { DATA_DIRECTORY, describeProcessStack, ProcessGuest } from "../../process/process-guest.ts";
+import { DATA_DIRECTORY, describeProcessStack, LockstepProcess } from "../../process/lockstep-process.ts";
 import { ServerPool } from "../../process/server-pool.ts";
 import { SharedCore } from "../../process/shared-core.ts";
 import type { Recorder } from "../../record/recorder.ts";
@@ -18,7 +18,7 @@ import { createHashSeeds } from "./hash-seeds.ts";
 
 export interface LoadedPython {
   /** Called once per run. With a `maxPauseMs` of 0, no thread is preempted. */
-  prepareRun(maxPauseMs: number, recorder?: Recorder): CreateGuest;
+  prepareRun(maxPauseMs: number, recorder?: Recorder): CreateProcess;
   describeStack(): readonly string[];
   /** Swaps in a new version of the program. Fork servers hold no user code, so they survive edits. */
   replace(program: PythonProgram): LoadedPython;
@@ -35,7 +35,7 @@ function load(program: PythonProgram, compiler: Compiler, servers: ServerPool): 
   const env = listVariables(program);
   const ownHashSeed = readHashSeed(env);
 
-  function prepareRun(maxPauseMs: number, recorder?: Recorder): CreateGuest {
+  function prepareRun(maxPauseMs: number, recorder?: Recorder): CreateProcess {
     const isRecording = recorder !== undefined;
     const chooseHashSeed = createHashSeeds();
     const chooseIdentity = createIdentities();
@@ -50,7 +50,7 @@ function load(program: PythonProgram, compiler: Compiler, servers: ServerPool): 
       const instrumentation = new PythonInstrumentation(system, { program, compiler, maxPauseMs, recorder });
       core ??= new SharedCore(getServer);
       const fork = () => server.fork(identity);
-      return new ProcessGuest(system, { fork, instrumentation, directory, core });
+      return new LockstepProcess(system, { fork, instrumentation, directory, core });
     };
   }
 

@@ -34,7 +34,7 @@ export class OutputQuota {
   }
 }
 
-export class GuestOutput {
+export class ProcessOutput {
   readonly #splitter: LineSplitter;
   readonly #limiter = new RateLimiter(DEFAULT_RATE_LIMIT);
   readonly #tail: string[] = [];

@@ -5,7 +5,7 @@
 import { judgeRecording } from "@gossip-glomers/engine";
 import type { JobListener } from "@gossip-glomers/host/node";
 import type { TraceEvent } from "@gossip-glomers/trace";
-import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
+import type { ResolvedModule } from "../program/runtimes/runtime.ts";
 import type { BaseRunConfig, Execution } from "./execution.ts";
 import type {
   ExploreLimits,
@@ -15,38 +15,38 @@ import type {
   JobNote,
   JobSummary,
   PassedRun,
-} from "./guest-jobs.ts";
+} from "./worker-jobs.ts";
 
 /**
  * Omits `ready` and `scheduler`: the simulator calls them directly, and functions cannot be sent to its
  * thread.
  */
-export type GuestRunConfig = Omit<BaseRunConfig, "ready" | "scheduler">;
+export type WorkerRunConfig = Omit<BaseRunConfig, "ready" | "scheduler">;
 
-export async function runGuests(guest: ResolvedGuest, config: GuestRunConfig): Promise<Execution> {
+export async function runOnWorker(guest: ResolvedModule, config: WorkerRunConfig): Promise<Execution> {
   const { run } = await perform(guest, createRunJob("run", guest, config), config);
-  if (run === null) throw new Error("runGuests: the worker has sent no run");
+  if (run === null) throw new Error("runOnWorker: the worker has sent no run");
   return run;
 }
 
 /**
- * Like `runGuests`, but the worker judges the run first. A passing run then costs this thread nothing, and
+ * Like `runOnWorker`, but the worker judges the run first. A passing run then costs this thread nothing, and
  * most runs of a sweep pass.
  */
-export async function screenGuests(
-  guest: ResolvedGuest,
-  config: GuestRunConfig,
+export async function screenInWorker(
+  guest: ResolvedModule,
+  config: WorkerRunConfig,
 ): Promise<Execution | PassedRun> {
   const { run, passed } = await perform(guest, createRunJob("screen", guest, config), config);
   const result = passed ?? run;
-  if (result === null) throw new Error("screenGuests: the worker has sent no run");
+  if (result === null) throw new Error("screenInWorker: the worker has sent no run");
   return result;
 }
 
 /** The whole search runs in one worker, because it steers each run from inside the simulator. */
-export async function exploreGuests(
-  guest: ResolvedGuest,
-  config: GuestRunConfig,
+export async function exploreInWorker(
+  guest: ResolvedModule,
+  config: WorkerRunConfig,
   limits: ExploreLimits,
   onProgress: (progress: ExploreProgress) => void,
 ): Promise<ExploreResult<Execution>> {
@@ -74,7 +74,7 @@ export async function exploreGuests(
   return { ...effort, failure: run };
 }
 
-function createRunJob(kind: "run" | "screen", { runtime }: ResolvedGuest, config: GuestRunConfig): Job {
+function createRunJob(kind: "run" | "screen", { runtime }: ResolvedModule, config: WorkerRunConfig): Job {
   const { options, seed, endsEarly, omitsSourceLines, baseline, observer } = config;
   return {
     kind,
@@ -93,9 +93,9 @@ function createRunJob(kind: "run" | "screen", { runtime }: ResolvedGuest, config
 }
 
 async function perform(
-  { pool, runtime }: ResolvedGuest,
+  { pool, runtime }: ResolvedModule,
   job: Job,
-  config: GuestRunConfig,
+  config: WorkerRunConfig,
   onExplored: (progress: ExploreProgress) => void = () => {},
 ): Promise<JobSummary & { readonly run: Execution | null }> {
   const events: TraceEvent[] = [];

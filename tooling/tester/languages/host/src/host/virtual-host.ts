@@ -39,20 +39,25 @@ import {
   type TimerOrigin,
 } from "@gossip-glomers/trace";
 import { listSecrets } from "@gossip-glomers/trace/store";
-import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
-import { GuestLog } from "./guest-log.ts";
-import { GuestOutput, MAX_LINE_LENGTH, OutputQuota } from "./guest-output.ts";
 import { findWidestReach, type IoReach } from "./io-reach.ts";
 import type { MachineView } from "./machine-view.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 import { type DiskWatcher, ProcessFiles } from "./process-files.ts";
+import { MAX_LINE_LENGTH, OutputQuota, ProcessOutput } from "./process-output.ts";
+import {
+  type CreateProcess,
+  RunAborted,
+  type SimulatedProcess,
+  type SimulatedSystem,
+} from "./simulated-process.ts";
+import { StderrLog } from "./stderr-log.ts";
 import { StdinPipe } from "./stdin-pipe.ts";
 
 const MAX_QUOTED_CHARS = 200;
 
 const QUOTA_ADVICE = "Lower --rate or --time-limit, or run the program in real time, with --bin.";
 
-export interface GuestHostOptions {
+export interface VirtualHostOptions {
   /** The run's clock, which must be virtual. */
   readonly clock: Clock;
   /** The root random stream. The nodes and the wall clock derive their streams from it. */
@@ -61,7 +66,7 @@ export interface GuestHostOptions {
   readonly startDate?: string | undefined;
   /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
   readonly muteOnFault?: boolean;
-  readonly createGuest: CreateGuest;
+  readonly createProcess: CreateProcess;
   /** Called before each step, in which a node runs until it blocks. Lets a watchdog identify a stuck node. */
   readonly onStep?: (node: string) => void;
   readonly machineView?: MachineView | undefined;
@@ -79,13 +84,13 @@ interface Machine {
   readonly onStep: (node: string) => void;
 }
 
-export class GuestHost implements Host {
-  readonly #options: GuestHostOptions;
+export class VirtualHost implements Host {
+  readonly #options: VirtualHostOptions;
   readonly #machine: Machine;
   readonly #startCounts = new Map<string, number>();
   readonly #disks = new Map<string, MemoryDisk>();
 
-  constructor(options: GuestHostOptions) {
+  constructor(options: VirtualHostOptions) {
     const { clock, random, startDate, onStep = () => {} } = options;
     this.#options = options;
     this.#machine = {
@@ -101,7 +106,7 @@ export class GuestHost implements Host {
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
-    const { random, muteOnFault = false, createGuest } = this.#options;
+    const { random, muteOnFault = false, createProcess } = this.#options;
     const startCount = (this.#startCounts.get(name) ?? 0) + 1;
     this.#startCounts.set(name, startCount);
     const disk = this.#getDisk(name);
@@ -121,7 +126,7 @@ export class GuestHost implements Host {
       detachDisk: () => this.#disks.set(name, disk.clone()),
       faults: new FaultReporter(name, events, muteOnFault),
     };
-    const node = new GuestNode(context, createGuest);
+    const node = new VirtualNode(context, createProcess);
     network.attach(name, (message) => node.deliver(message));
     return node;
   }
@@ -177,13 +182,13 @@ interface NodeContext {
   readonly faults: FaultReporter;
 }
 
-/** Both sides of a node: the `HostedNode` that the run controls, and the `GuestSystem` that the guest uses. */
-class GuestNode implements HostedNode, GuestSystem {
+/** Both sides of a node: the `HostedNode` that the run controls, and the `SimulatedSystem` that the guest uses. */
+class VirtualNode implements HostedNode, SimulatedSystem {
   readonly name: string;
   readonly node: string;
   readonly random: Random;
   readonly sharedRandom: Random;
-  readonly toWallTime: GuestSystem["toWallTime"];
+  readonly toWallTime: SimulatedSystem["toWallTime"];
   readonly files: ProcessFiles;
   usesLibrary = false;
   readonly #context: NodeContext;
@@ -192,10 +197,10 @@ class GuestNode implements HostedNode, GuestSystem {
   readonly #stdin = new StdinPipe();
   /** Whether a timer is already set to deliver the buffered input. */
   #isInputScheduled = false;
-  readonly #stdout: GuestOutput;
-  readonly #stderr: GuestLog;
+  readonly #stdout: ProcessOutput;
+  readonly #stderr: StderrLog;
   /** Null once the node is killed, so that a finished run does not retain the guest's memory. */
-  #guest: Guest | null;
+  #guest: SimulatedProcess | null;
   #state: "running" | "inspected" | "ended" = "running";
   /** The source locations of the current stdout write, and of the output line in progress. */
   #writeSource: SourceLocation | undefined;
@@ -204,7 +209,7 @@ class GuestNode implements HostedNode, GuestSystem {
   #hasPrinted = false;
   readonly #reportedActions = new Set<string>();
 
-  constructor(context: NodeContext, createGuest: CreateGuest) {
+  constructor(context: NodeContext, createProcess: CreateProcess) {
     const { name, machine, events, faults } = context;
     this.name = name;
     this.node = name;
@@ -214,16 +219,16 @@ class GuestNode implements HostedNode, GuestSystem {
     this.files = context.files;
     this.#context = context;
     this.#gate = new PauseGate(machine.clock);
-    this.#stdout = new GuestOutput(
+    this.#stdout = new ProcessOutput(
       (line) => this.#sendLine(line),
       (prefix) => faults.report(classifyOverlongLine("stdout", prefix, MAX_LINE_LENGTH)),
     );
-    this.#stderr = new GuestLog(
+    this.#stderr = new StderrLog(
       machine.stderrQuota,
       (line) => events.log(name, line),
       (fault) => faults.report(fault),
     );
-    this.#guest = createGuest(this);
+    this.#guest = createProcess(this);
     this.setTimer(0, () => this.#guest?.start());
   }
 
@@ -406,7 +411,7 @@ class GuestNode implements HostedNode, GuestSystem {
     throw abort;
   }
 
-  #abortForFlood(stream: "stdout" | "stderr", output: GuestOutput, flood: string): never {
+  #abortForFlood(stream: "stdout" | "stderr", output: ProcessOutput, flood: string): never {
     const lastLine = JSON.stringify((output.tail.at(-1) ?? output.unfinished).slice(0, MAX_QUOTED_CHARS));
     return this.abortRun(`flooded ${stream} with ${flood}. The last line: ${lastLine}`);
   }

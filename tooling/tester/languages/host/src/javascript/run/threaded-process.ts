@@ -8,12 +8,12 @@
 import { Worker } from "node:worker_threads";
 import type { Scheduled } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds, SourceLocation, TimerOrigin } from "@gossip-glomers/trace";
-import type { Chunk, Guest, GuestSystem } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
+import type { Chunk, SimulatedProcess, SimulatedSystem } from "../../host/simulated-process.ts";
 import { type ChannelEnd, createChannelEnds, LockstepChannel } from "./lockstep-channel.ts";
 import type { JavaScriptProgram } from "./program.ts";
 
-export interface ThreadData extends Pick<GuestSystem, "node"> {
+export interface ThreadData extends Pick<SimulatedSystem, "node"> {
   readonly program: JavaScriptProgram;
   readonly seed: number;
   readonly channel: ChannelEnd;
@@ -44,8 +44,8 @@ export type SystemCall =
   | { readonly kind: "startFileAction"; readonly method: "install" | "readOnly" }
   | { readonly kind: "files"; readonly method: string; readonly args: readonly unknown[] };
 
-export class ThreadedGuest implements Guest {
-  readonly #system: GuestSystem;
+export class ThreadedProcess implements SimulatedProcess {
+  readonly #system: SimulatedSystem;
   readonly #channel: LockstepChannel<Command, SystemCall>;
   readonly #thread: Worker;
   readonly #timers = new Map<number, Scheduled>();
@@ -54,7 +54,7 @@ export class ThreadedGuest implements Guest {
   #isBlocked = false;
 
   /** @param threadUrl - a module that calls `runProcessThread` */
-  constructor(system: GuestSystem, program: JavaScriptProgram, threadUrl: URL) {
+  constructor(system: SimulatedSystem, program: JavaScriptProgram, threadUrl: URL) {
     const [ownEnd, channel] = createChannelEnds();
     const { node, random } = system;
     const workerData: ThreadData = { node, program, channel, seed: random.integer(2 ** 32) };

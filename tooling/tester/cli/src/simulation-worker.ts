@@ -1,4 +1,4 @@
-/** Performs the jobs of `guest-jobs.ts` in a guest worker. */
+/** Performs the jobs of `worker-jobs.ts` in a guest worker. */
 import "./abort-signal-any.ts";
 import { connectWorkload, type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
 import {
@@ -10,8 +10,16 @@ import {
 } from "@gossip-glomers/host/worker";
 import type { Progress } from "@gossip-glomers/simulator";
 import { explore, type ScheduleHooks } from "./explore/explore.ts";
-import type { ExploreJob, Job, JobNote, JobSummary, JudgedJob, RecordJob, RunJob } from "./run/guest-jobs.ts";
 import type { TestCase } from "./run/test.ts";
+import type {
+  ExploreJob,
+  Job,
+  JobNote,
+  JobSummary,
+  JudgedJob,
+  RecordJob,
+  RunJob,
+} from "./run/worker-jobs.ts";
 import { summarizePassedRun } from "./sweep/results.ts";
 import { loadInvariants } from "./workload/load-invariants.ts";
 import { resolveWorkload } from "./workload/resolve-workload.ts";

@@ -9,7 +9,7 @@ import { StringDecoder } from "node:string_decoder";
 import type { Scheduled } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds } from "@gossip-glomers/trace";
 import { toUserPath } from "../files.ts";
-import type { Chunk, Guest, GuestSystem } from "../host/guest.ts";
+import type { Chunk, SimulatedProcess, SimulatedSystem } from "../host/simulated-process.ts";
 import { type Channel, interruptSlowProcess, ProcessLost } from "./channel.ts";
 import { ServerFailed } from "./fork-server.ts";
 import type { ProcessInstrumentation } from "./instrumentation.ts";
@@ -38,15 +38,15 @@ export interface ProcessOptions {
   readonly core: SharedCore;
 }
 
-export class ProcessGuest implements Guest {
-  readonly #system: GuestSystem;
+export class LockstepProcess implements SimulatedProcess {
+  readonly #system: SimulatedSystem;
   readonly #options: ProcessOptions;
   readonly #stdout = new StringDecoder();
   readonly #stderr = new StringDecoder();
   #channel: Channel | null = null;
   #timer: { readonly at: Nanoseconds; readonly scheduled: Scheduled } | null = null;
 
-  constructor(system: GuestSystem, options: ProcessOptions) {
+  constructor(system: SimulatedSystem, options: ProcessOptions) {
     this.#system = system;
     this.#options = options;
   }
