@@ -45,9 +45,12 @@ const JVM_LIBRARY_PACKAGES =
   tools.jackson com.google com.eclipsesource com.alibaba com.squareup io.netty io.vertx io.reactivex org.apache org.json
   org.slf4j org.springframework`.replace(/\s+/g, "|");
 
-/** Also matches our own packages, because they are outside node_modules in a clone of this repository. */
+/**
+ * Also matches our own packages, because they are outside node_modules in a clone of this repository. In
+ * stored runs, any package of the tester may appear directly under `tooling/`.
+ */
 const JAVASCRIPT_LIBRARY_FOLDERS =
-  "node_modules|vendor|packages/(protocol|kv-client)|tooling/(?:[a-z]+/)+dist";
+  "node_modules|vendor|packages/(protocol|kv-client)|tooling/([a-z]+|tester(/[a-z]+)+)/dist";
 
 /** Matches the `file:line` that Node prints above an error. A syntax error has no other location. */
 const BARE_LOCATION = /^(file:\/\/)?\/.*\.[cm]?[jt]s:\d+$/;

@@ -242,6 +242,23 @@ test.each(["got read\nreplied", "sent at 12:30:45", "request\n  at n1"])(
   },
 );
 
+test.each([
+  ["tooling/glomers/dist/launcher.js", "/me/node.js"],
+  ["tooling/tester/cli/dist/launcher.js", "/me/node.js"],
+  ["tooling/tester/languages/host/dist/server.js", "/me/node.js"],
+  // Runs that 0.5.0 stored contain this path.
+  ["tooling/workbench/dist/launcher.js", "/me/node.js"],
+  // A user's project may also be in a folder named `tooling`.
+  ["tooling/nodes/echo/dist/main.js", "/me/tooling/nodes/echo/dist/main.js"],
+])("an error thrown in %s is located in %s", (path, file) => {
+  const error = findLoggedError([
+    "TypeError: no peer",
+    `    at send (file:///me/${path}:12:3)`,
+    "    at handle (/me/node.js:3:1)",
+  ]);
+  expect(error?.frame?.file).toBe(file);
+});
+
 test("a Python error that set off another inside a library is preferred to it", () => {
   const error = findLoggedError([
     "Traceback (most recent call last):",
