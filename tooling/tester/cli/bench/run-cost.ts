@@ -49,7 +49,7 @@ function writeProject(folder: string, bin: string): void {
   cpSync(join(import.meta.dirname, "nodes"), folder, { recursive: true });
   const link = join(folder, "node_modules/@gossip-glomers/protocol");
   mkdirSync(dirname(link), { recursive: true });
-  symlinkSync(join(dirname(bin), "../../../../packages/protocol"), link);
+  symlinkSync(join(dirname(bin), "../../../packages/protocol"), link);
 }
 
 function measureRunsPerSecond(bin: string, folder: string, program: Program, load: Load): number {

@@ -14,9 +14,9 @@ it("a write-up is a file on this machine only if glomers runs from a clone", () 
   const writeUp = join("packages", part.challenge, "README.md");
   const clone = createProject({ [COURSE_ENDING.guide]: "" });
   const locate = (installDirectory: string) => renderSummary(part, { installDirectory, output }).at(-1);
-  expect(locate(join(clone, "tooling/glomers/dist"))).toBe(
-    `Our solution, explained: ${join(clone, writeUp)}`,
-  );
+  for (const build of ["tooling/glomers/dist", "tooling/tester/cli/dist"]) {
+    expect(locate(join(clone, build))).toBe(`Our solution, explained: ${join(clone, writeUp)}`);
+  }
   expect(locate(join(createProject({}), "node_modules/glomers/dist"))).toBe(
     `Our solution, explained: ${writeUp}, in the glomers repository`,
   );

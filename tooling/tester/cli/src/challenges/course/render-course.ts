@@ -2,9 +2,10 @@
  * Renders the course text that appears only in a terminal: a solved part's key idea, the progress, and the
  * ending.
  */
-import { join, relative, resolve } from "node:path";
+import { join, relative } from "node:path";
 import { COURSE_ENDING, getTask, type Part } from "@gossip-glomers/engine";
 import { createStyle, wrapText } from "@gossip-glomers/report/terminal";
+import { listAncestors } from "@gossip-glomers/trace/file-system";
 import { isFile } from "@gossip-glomers/trace/store";
 import { layOutCommand } from "../../cli/command-layout.ts";
 import type { Context, Output } from "../../cli/context.ts";
@@ -90,7 +91,6 @@ export function renderCourseList(
  * @param page - a path in the repository
  */
 function locatePage(page: string, { installDirectory }: Installation): string {
-  const clone = resolve(installDirectory, "../../..");
-  const isClone = isFile(join(clone, COURSE_ENDING.guide));
-  return isClone ? join(clone, page) : `${page}, in the glomers repository`;
+  const clone = listAncestors(installDirectory).find((folder) => isFile(join(folder, COURSE_ENDING.guide)));
+  return clone === undefined ? `${page}, in the glomers repository` : join(clone, page);
 }
