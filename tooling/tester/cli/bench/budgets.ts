@@ -1,6 +1,6 @@
 /**
- * Measures how many messages and megabytes each kind of guest handles in 30 s of CPU time. An official test
- * takes that long in real time, so these are the figures for `guests/src/host/budgets.ts`.
+ * Measures how many messages and megabytes each runtime handles in 30 s of CPU time. An official test takes
+ * that long in real time, so these are the figures for `budgets.ts` in the `host` package.
  *
  *     node bench/budgets.ts [go javascript python rust server]
  *

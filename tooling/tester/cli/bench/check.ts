@@ -13,8 +13,8 @@
  * For docs/reference/speed.md, Elle ran from source on Clojure 1.11. Its time excludes loading that source, but
  * its peak memory includes it.
  *
- * `pnpm bench` in tooling/tester/core/checkers measures the checkers without reading files. It also covers a register with 20
- * clients and many `:info` operations.
+ * `pnpm bench` in core/checkers measures the checkers without reading files. It also covers a register with
+ * 20 clients and many `:info` operations.
  */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";

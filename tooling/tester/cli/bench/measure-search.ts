@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { SWEEP_FAULTS } from "../src/sweep/swarm.ts";
 
-export const WORKBENCH_BIN = join(import.meta.dirname, "../dist/bin.js");
+export const CLI_BIN = join(import.meta.dirname, "../dist/bin.js");
 
 interface Measurement {
   readonly cpuSeconds: number;

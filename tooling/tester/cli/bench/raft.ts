@@ -10,7 +10,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { sweepUntilFailure, WORKBENCH_BIN } from "./measure-search.ts";
+import { CLI_BIN, sweepUntilFailure } from "./measure-search.ts";
 import { plantBug, RAFT_BUGS } from "./raft-bugs.ts";
 
 const { values, positionals } = parseArgs({
@@ -20,7 +20,7 @@ const { values, positionals } = parseArgs({
 const bugs = Object.entries(RAFT_BUGS).filter(([name]) => values.bug?.includes(name) ?? true);
 if (bugs.length === 0) throw new Error(`--bug must be one of ${Object.keys(RAFT_BUGS).join(", ")}`);
 
-const builds = new Map([["seeds", WORKBENCH_BIN]]);
+const builds = new Map([["seeds", CLI_BIN]]);
 if (values.against !== undefined) builds.set("seeds before", values.against);
 const scratch = mkdtempSync(join(tmpdir(), "glomers-raft-"));
 

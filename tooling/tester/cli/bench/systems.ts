@@ -19,7 +19,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { isAbsolute, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { shrinkLatestRun, sweepUntilFailure, WORKBENCH_BIN } from "./measure-search.ts";
+import { CLI_BIN, shrinkLatestRun, sweepUntilFailure } from "./measure-search.ts";
 import { type Bug, SYSTEMS, type System, writeSystem } from "./system-bugs.ts";
 
 /** The number of seeds is so high that only a failure or the CPU limit ends a sweep. */
@@ -33,7 +33,7 @@ const { values, positionals } = parseArgs({
     correct: { type: "boolean", default: false },
     from: { type: "string", default: "1,1001,2001" },
     cpu: { type: "string", default: "20" },
-    bin: { type: "string", default: WORKBENCH_BIN },
+    bin: { type: "string", default: CLI_BIN },
     against: { type: "string" },
     shrink: { type: "boolean", default: false },
     keep: { type: "string" },

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { WORKBENCH_BIN } from "../measure-search.ts";
+import { CLI_BIN } from "../measure-search.ts";
 import { type Child, createEnvironment, type Row } from "./row.ts";
 
 const { valid, invalid } = exitCode;
@@ -31,7 +31,7 @@ function runUnmeasured(project: string, args: readonly string[]): void {
 }
 
 function glomers(words: string, ...more: readonly string[]): readonly string[] {
-  return [WORKBENCH_BIN, ...words.split(" "), ...more];
+  return [CLI_BIN, ...words.split(" "), ...more];
 }
 
 /** Returns the arguments of a test whose trace is proportional to `size`. */

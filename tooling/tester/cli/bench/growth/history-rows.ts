@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { createLists, type RandomInt, type Request, writeHistory } from "../generate-history.ts";
-import { WORKBENCH_BIN } from "../measure-search.ts";
+import { CLI_BIN } from "../measure-search.ts";
 import * as databases from "./databases.ts";
 import type { Row } from "./row.ts";
 
@@ -117,7 +117,7 @@ function createDatabase(
 
 function listCheckArguments(file: string, workload: string, model?: string): readonly string[] {
   const modelArgs = model === undefined ? [] : ["--consistency-models", model];
-  return [WORKBENCH_BIN, "check", file, "-w", workload, ...modelArgs];
+  return [CLI_BIN, "check", file, "-w", workload, ...modelArgs];
 }
 
 function createConcurrentRow({ workload, model, database, isSearch = false }: Subject, shape: Shape): Row {

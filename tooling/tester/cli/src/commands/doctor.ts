@@ -14,7 +14,7 @@ import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { examineCommandLine, examineFolder } from "../doctor/program.ts";
-import { examineGo, examineWorkbench } from "../doctor/requirements.ts";
+import { examineGlomers, examineGo } from "../doctor/requirements.ts";
 import { examinePython, examineRust } from "../doctor/self-tests.ts";
 import { getHostEnvironment } from "../maelstrom/requirements.ts";
 import { isCommandLine } from "../program/command-line.ts";
@@ -46,7 +46,7 @@ Exit codes:
       options.bin !== null && isCommandLine({ kind: "bin", file: options.bin }, context.directory);
     const command = isCommand ? options.bin : null;
     const ownFindings = [
-      ...(await examineWorkbench(machine)),
+      ...(await examineGlomers(machine)),
       await examineGo(machine),
       await examinePython(context.directory),
       await examineRust(context.directory),

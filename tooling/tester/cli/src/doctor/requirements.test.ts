@@ -1,12 +1,12 @@
 import { realMachine } from "@gossip-glomers/maelstrom";
 import { describe, expect, it } from "vitest";
-import { examineGo, examineWorkbench } from "./requirements.ts";
+import { examineGlomers, examineGo } from "./requirements.ts";
 
 const here = realMachine({ env: {}, platform: process.platform, home: "/", directory: process.cwd() });
 
-describe("examineWorkbench", () => {
+describe("examineGlomers", () => {
   it("passes on the machine that runs the tests", async () => {
-    expect((await examineWorkbench(here)).map(({ check, state }) => [check, state])).toEqual([
+    expect((await examineGlomers(here)).map(({ check, state }) => [check, state])).toEqual([
       ["Node", "ok"],
       ["store", "ok"],
       ["temporary folder", "ok"],
@@ -14,12 +14,12 @@ describe("examineWorkbench", () => {
   });
 
   it("fails if a folder is missing or not writable", async () => {
-    const locked = await examineWorkbench({
+    const locked = await examineGlomers({
       ...here,
       mayWrite: async (path) => path !== here.temporaryDirectory,
     });
     expect(locked.map(({ state }) => state)).toEqual(["ok", "ok", "failed"]);
-    const gone = await examineWorkbench({ ...here, fileKind: async () => "missing" });
+    const gone = await examineGlomers({ ...here, fileKind: async () => "missing" });
     expect(gone[1]?.what).toBe(`${process.cwd()} is not a folder`);
   });
 });

@@ -4,7 +4,7 @@ import { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "@gossip-glomers/host/node
 import { type Finding, failed, type Machine, ok, warning } from "@gossip-glomers/maelstrom";
 import manifest from "../../package.json" with { type: "json" };
 
-export async function examineWorkbench(machine: Machine): Promise<readonly Finding[]> {
+export async function examineGlomers(machine: Machine): Promise<readonly Finding[]> {
   return [
     describeNode(machine),
     await checkFolder(

@@ -17,11 +17,11 @@ describe("with modules", () => {
   testOneJudge({ flag: "--module", programs: SERVER_MODULES, numRuns: 40 });
 });
 
-describe("with JavaScript guests", () => {
+describe("with JavaScript programs in virtual time", () => {
   testOneJudge({ flag: "--module", programs: JAVASCRIPT_PROGRAMS, numRuns: 8 });
 });
 
-describe.runIf(hasGo)("with Go guests", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
+describe.runIf(hasGo)("with Go programs in virtual time", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
   const programs = [
     { workload: "unique-ids", file: GO_RACES, args: ["mutex"] },
     { workload: "unique-ids", file: GO_RACES, args: ["missing-lock"] },
@@ -35,7 +35,7 @@ describe("with processes", () => {
 
 /**
  * Returns the results of the live run and of `check`. The node holds one request for `delayMs`, suspends the
- * workbench for `suspensionMs`, and then replies.
+ * tester for `suspensionMs`, and then replies.
  */
 async function runWithSuspension(delayMs: number, suspensionMs: number) {
   const { path } = createDirectory();
@@ -47,11 +47,11 @@ async function runWithSuspension(delayMs: number, suspensionMs: number) {
     for await (const line of createInterface({ input: process.stdin })) {
       const { src, dest, body } = JSON.parse(line);
       if (++count === 12) {
-        const workbench = Number(process.env.WORKBENCH_PID);
+        const tester = Number(process.env.TESTER_PID);
         await sleep(${delayMs});
-        process.kill(workbench, "SIGSTOP");
+        process.kill(tester, "SIGSTOP");
         await sleep(${suspensionMs});
-        process.kill(workbench, "SIGCONT");
+        process.kill(tester, "SIGCONT");
         await sleep(200);
       }
       const reply = { type: body.type + "_ok", in_reply_to: body.msg_id, echo: body.echo };
@@ -60,13 +60,13 @@ async function runWithSuspension(delayMs: number, suspensionMs: number) {
   );
   const args = ["test", "-w", "echo", "--bin", `${process.execPath} node.mjs`, "--node-count", "1"];
   args.push("--rate", "5", "--time-limit", "13", "--seed", "1");
-  const exportPid = "data:text/javascript,process.env.WORKBENCH_PID=process.pid";
+  const exportPid = "data:text/javascript,process.env.TESTER_PID=process.pid";
   const live = await spawnGlomers(path, args, exportPid).finished;
   const stored = await glomers(path, "check", "store/latest");
   return [live, stored];
 }
 
-test("check excuses a reply that the suspended workbench read too late, as the live run does", async () => {
+test("check excuses a reply that the suspended tester read too late, as the live run does", async () => {
   // The client's timeout of 5 s expires during the suspension, which is too short to void the run.
   for (const { out, code } of await runWithSuspension(2000, 4000)) {
     expect(out).toMatch(

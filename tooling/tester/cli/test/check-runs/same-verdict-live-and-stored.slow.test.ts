@@ -14,7 +14,7 @@ describe("with modules", () => {
   testOneJudge({ flag: "--module", programs: SERVER_MODULES, numRuns: 12 });
 });
 
-describe("with JavaScript guests", () => {
+describe("with JavaScript programs in virtual time", () => {
   testOneJudge({ flag: "--module", programs: JAVASCRIPT_PROGRAMS, numRuns: 4 });
 });
 

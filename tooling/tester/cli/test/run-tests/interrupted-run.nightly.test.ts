@@ -35,7 +35,7 @@ describe.concurrent("an interrupted run kills its nodes", () => {
     await expectAllKilled(run);
   });
 
-  it("and exits with 255 if the workbench crashes", async () => {
+  it("and exits with 255 if glomers crashes", async () => {
     const run = await startRun(createDirectory(), "never", (directory) => {
       // The test creates this file once operations have completed.
       const crash = `import { existsSync } from "node:fs";

@@ -1,5 +1,5 @@
 /**
- * Checks that extra tests catch their target bugs, and that a run is repeated if the workbench may have
+ * Checks that extra tests catch their target bugs, and that a run is repeated if the tester may have
  * caused its failure. Also tests a program's latency in virtual time.
  */
 

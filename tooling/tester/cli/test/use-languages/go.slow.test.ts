@@ -1,4 +1,4 @@
-/** Tests the CLI commands on the Go fixtures from the `guests` package. */
+/** Tests the CLI commands on the fixtures from `languages/go`. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

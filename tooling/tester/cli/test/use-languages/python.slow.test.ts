@@ -1,4 +1,4 @@
-/** A Python program in virtual time. The runner's own tests are in `guests`. */
+/** A Python program in virtual time. The runner's own tests are in `languages/python`. */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -129,16 +129,16 @@ assert open(os.path.join(os.path.dirname(__file__), "data.txt")).read() == "4"
     );
   });
 
-  it("has a pass as a process count for it as a guest, but not the reverse", async () => {
+  it("counts a pass in real time as a pass in virtual time, but not the reverse", async () => {
     const context = { directory: createProject({ "echo.py": ECHO }), env: {}, version: "1" };
     const store = join(context.directory, "store");
-    const guest = await snapshotInputs({ kind: "module", file: "echo.py", args: [] }, store, context);
+    const asModule = await snapshotInputs({ kind: "module", file: "echo.py", args: [] }, store, context);
     const asProcess = await snapshotInputs(
       { kind: "bin", file: "python3 echo.py", args: [] },
       store,
       context,
     );
-    expect(guest?.processDigest).toBe(asProcess?.digest);
-    expect([asProcess?.digest, asProcess?.processDigest]).not.toContain(guest?.digest);
+    expect(asModule?.processDigest).toBe(asProcess?.digest);
+    expect([asProcess?.digest, asProcess?.processDigest]).not.toContain(asModule?.digest);
   });
 });

@@ -1,4 +1,4 @@
-/** A Cargo project in virtual time. The shim's own tests are in `guests`. */
+/** A Cargo project in virtual time. The shim's own tests are in `languages/rust`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";

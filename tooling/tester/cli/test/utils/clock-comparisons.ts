@@ -4,7 +4,7 @@ import { exitCode } from "../../src/cli/exit-code.ts";
 
 /** The nodes that are not compared. A module that only exports `server` cannot be a process, and is not listed. */
 export const EXCEPTIONS: Readonly<Record<string, string>> = {
-  "misbehave.mjs flood": "a process is slowed down by its pipe, while a guest's flood ends the run",
+  "misbehave.mjs flood": "a pipe slows a real process down, but in virtual time a flood ends the run",
   "misbehave.mjs late": "it blocks in Atomics.wait, which virtual time lacks",
   "subtle-nodes.mjs ping-pong":
     "only `challenges` ends a storm in real time, and a separate test compares that",

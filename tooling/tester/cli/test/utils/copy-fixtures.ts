@@ -1,6 +1,6 @@
 /**
  * Vitest's global setup: copies the fixtures to a small project of their own. A program's inputs are its whole
- * package, so inside the workbench every `challenges` would read a thousand files.
+ * package, so inside the CLI's package every `challenges` would read a thousand files.
  */
 import {
   chmodSync,

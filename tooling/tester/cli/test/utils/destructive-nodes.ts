@@ -197,7 +197,7 @@ const RUST = ECHO.replace(
 );
 
 export interface DestructiveNode {
-  /** For a guest, the heading of its column in the manual's table. */
+  /** For a program in virtual time, the heading of its column in the manual's table. */
   readonly name: string;
   readonly isTestable: boolean;
   /** The first file is the entry point. */

@@ -1,4 +1,4 @@
-/** Runs the Go programs of the package `guests`. */
+/** Runs the test programs from `languages/go`. */
 
 import { join } from "node:path";
 import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";

@@ -8,14 +8,14 @@ import type { AnyWorkload, SimulateOptions } from "../../src/simulate/api.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { readStoredText } from "./glomers.ts";
 
-/** Creates a project in which the library is installed, and the workbench stands in for `glomers`. */
+/** Creates a project in which the library is installed, and the CLI's package stands in for `glomers`. */
 export function createLibraryProject(files: Readonly<Record<string, string>>): string {
   const folder = createProject({ "package.json": { type: "module" }, ...files });
   const scope = join(folder, "node_modules/@gossip-glomers");
   mkdirSync(scope, { recursive: true });
-  const workbench = join(import.meta.dirname, "../..");
-  symlinkSync(join(workbench, "node_modules/@gossip-glomers/protocol"), join(scope, "protocol"));
-  symlinkSync(workbench, join(folder, "node_modules/glomers"));
+  const cliPackage = join(import.meta.dirname, "../..");
+  symlinkSync(join(cliPackage, "node_modules/@gossip-glomers/protocol"), join(scope, "protocol"));
+  symlinkSync(cliPackage, join(folder, "node_modules/glomers"));
   return folder;
 }
 

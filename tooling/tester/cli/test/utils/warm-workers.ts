@@ -1,7 +1,7 @@
 /**
- * Passes guest workers on from one command in this process to the next. A new worker must load the simulator, and V8
- * must optimize that again, which takes most of a short command's time. Commands in a child process start cold, as a
- * user's do.
+ * Passes simulation workers on from one command in this process to the next. A new worker must load the
+ * simulator, and V8 must optimize that again, which takes most of a short command's time. Commands in a child
+ * process start cold, as a user's do.
  */
 import {
   type LoadableProgram,

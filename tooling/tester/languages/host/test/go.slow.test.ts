@@ -1,5 +1,5 @@
 /**
- * Tests Go programs in virtual time. These tests and the workbench tests share one build of fixtures/go-node.
+ * Tests Go programs in virtual time. These tests and the CLI's tests share one build of fixtures/go-node.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -81,7 +81,7 @@ export async function runOnNode(node: string, codes: readonly string[]): Promise
   return parseObservations(await execute(node, ["main.mjs"], folder), codes.length);
 }
 
-/** @param node - the executable that runs the built workbench */
+/** @param node - the executable that runs the built CLI */
 export async function runInHost(
   node: string,
   host: (typeof NODE_HOSTS)[number],

@@ -23,7 +23,7 @@ import { type Failure, listStepMessages } from "./failure.ts";
 /** The second run continues this long after the last cited step, so that handlers can finish. */
 const GRACE: Nanoseconds = 1e9;
 
-/** `RecordingRequest` in the guests package describes these fields. */
+/** `RecordingRequest` in the `host` package describes these fields. */
 interface RecordingPlan {
   readonly messages: ReadonlySet<number>;
   readonly followed: ReadonlySet<number>;

@@ -29,7 +29,7 @@ export class ClockReadings {
     return Math.max(this.#clock.now(), this.#latest);
   }
 
-  /** Records a reading that a guest computed itself. */
+  /** Records a reading that a program in virtual time computed itself. */
   note(reading: Nanoseconds): void {
     this.#latest = Math.max(this.#latest, reading);
   }

@@ -1,4 +1,4 @@
-/** A host runs the nodes of a test, as child processes, as modules in this process, or as guests. */
+/** A host runs a test's nodes as child processes, as modules in this process, or as simulated processes. */
 import type {
   ClockSkew,
   CrashPoint,

@@ -1,7 +1,7 @@
 /**
  * The nemesis injects and heals faults. Each completed operation records its effect in its value, using
  * Maelstrom's format if there is one. For the operations' names and parser, see `model/nemesis.ts` in the
- * `history` package.
+ * `trace` package.
  */
 import {
   type ClockSkew,

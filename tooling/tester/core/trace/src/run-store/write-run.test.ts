@@ -181,9 +181,9 @@ describe("the store of a run", () => {
 describe("the store of a run that ends early", () => {
   const program = join(import.meta.dirname, "../../test/fixtures/interrupted-run.mjs");
 
-  test("contains every operation if the workbench crashed", () => {
+  test("contains every operation if the tester crashed", () => {
     const { stderr } = spawnSync(process.execPath, [program, root, "2000", "crash"], { encoding: "utf8" });
-    expect(stderr).toContain("a crash of the workbench");
+    expect(stderr).toContain("a crash of the tester");
     expect(readHistory(join(root, "current"))).toHaveLength(2000);
     expect(readStoreFile("current/history.txt").split("\n")).toHaveLength(2001);
     expect(readTrace(join(root, "current")).events).toHaveLength(2000);

@@ -277,7 +277,7 @@ export interface PreemptionEvent {
 export interface MachineLoad {
   /** The duration of the measurement. */
   readonly seconds: number;
-  /** The workbench's longest stall, in milliseconds. */
+  /** The tester's longest stall, in milliseconds. */
   readonly latestMs: number;
   /** The number of seconds in which the processors had almost no idle time. */
   readonly starvedSeconds: number;
@@ -288,11 +288,11 @@ export interface MachineLoad {
 /** Time spent waiting for a CPU during a short interval. Excludes waits that the nodes caused themselves. */
 export interface LoadSample {
   readonly durationMs: number;
-  /** The workbench's longest single wait for a CPU. Any message may have been delayed by this much. */
+  /** The tester's longest single wait for a CPU. Any message may have been delayed by this much. */
   readonly stallMs: number;
-  /** The sum of the workbench's waits. */
+  /** The sum of the tester's waits. */
   readonly waitedMs: number;
-  /** Set if the workbench's thread was hardly ever idle, so that messages queued up for it. */
+  /** Set if the tester's thread was hardly ever idle, so that messages queued up for it. */
   readonly isSaturated?: boolean;
   /** Omits nodes that slept for the whole interval. */
   readonly nodes: readonly NodeLoad[];

@@ -2,9 +2,8 @@ import type { SimulationBudget } from "@gossip-glomers/engine";
 import type { RuntimeName } from "./simulated-process.ts";
 
 /**
- * How much traffic we can simulate in about 30 s of CPU time, for each kind of guest. An official test takes
- * about 30 s in real time. The workbench's `bench/budgets.ts` measures these figures, with an error of up to
- * about a third.
+ * How much traffic we can simulate in about 30 s of CPU time, for each runtime. An official test takes about
+ * 30 s in real time. `cli/bench/budgets.ts` measures these figures, with an error of up to about a third.
  *
  * The sizes stay below a run's 256 MB output limit, which exists because the trace is kept in memory. Python
  * and Rust also have a timer budget: each step is a process switch, so 1 ms sleeps are costly even without

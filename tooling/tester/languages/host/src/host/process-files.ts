@@ -11,12 +11,12 @@ import type { CrashPoint } from "@gossip-glomers/trace";
 import type { DirectoryInode, FileInode, Inode } from "./inodes.ts";
 import { DATA_DIRECTORY, DiskError, type MemoryDisk, type Place } from "./memory-disk.ts";
 
-/** 0, 1 and 2 are the standard streams, which the guest handles. */
+/** 0, 1 and 2 are the standard streams, which each language's `SimulatedProcess` handles. */
 const FIRST_DESCRIPTOR = 3;
 
 /**
  * Paths of the standard streams. A regular file at one of these paths would swallow the program's output, so
- * guests must never create such a file.
+ * a simulated process must never create such a file.
  */
 export const STANDARD_STREAMS: ReadonlyMap<string, number> = new Map([
   ["/dev/stdin", 0],

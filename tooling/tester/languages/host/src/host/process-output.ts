@@ -1,4 +1,4 @@
-/** One output stream of a guest: splits it into lines, and detects a flood. */
+/** One output stream of a simulated process: splits it into lines, and detects a flood. */
 import { MAX_MEGABYTES_PER_RUN } from "@gossip-glomers/engine/data";
 import { DEFAULT_RATE_LIMIT, LineSplitter, quoteLine, RateLimiter } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds } from "@gossip-glomers/trace";

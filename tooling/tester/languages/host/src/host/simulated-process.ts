@@ -1,8 +1,9 @@
 /**
- * The interface between the simulator and a guest: an unmodified program that runs in virtual time.
+ * The interface between the simulator and an unmodified program that runs in virtual time.
  *
- * A guest runs only while the host calls it, through `SimulatedProcess` or a timer's callback, and returns once it has to
- * wait. It gets time, randomness and I/O from its `SimulatedSystem` alone, so a run is a function of the seed.
+ * A process runs only while the host calls it, through `SimulatedProcess` or a timer's callback, and returns
+ * once it has to wait. It gets time, randomness and I/O from its `SimulatedSystem` alone, so a run is a
+ * function of the seed.
  */
 
 import type { ExceptionLog, Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
@@ -10,8 +11,8 @@ import type { Nanoseconds, NodeFault, Preemption, SourceLocation, TimerOrigin } 
 import type { ProcessFiles } from "./process-files.ts";
 
 /**
- * The guest runtimes. A `server` is a JavaScript module that exports a `server` function, and has no stdin or
- * stdout.
+ * The runtimes that support virtual time. A `server` is a JavaScript module that exports a `server` function,
+ * and has no stdin or stdout.
  */
 export type RuntimeName = "go" | "javascript" | "python" | "rust" | "server";
 
@@ -42,8 +43,8 @@ export interface SimulatedSystem {
    */
   readClock(): Nanoseconds;
   /**
-   * Reports a clock reading that the guest derived from an earlier `readClock` result. The host then ensures
-   * that no other node gets the same reading.
+   * Reports a clock reading that the process derived from an earlier `readClock` result. The host then
+   * ensures that no other node gets the same reading.
    */
   noteReading(reading: Nanoseconds): void;
   /** Records that the program read the wall clock, so that a failure report includes the date. */
@@ -64,7 +65,7 @@ export interface SimulatedSystem {
   writeStderr(text: string): void;
   /**
    * Ends the process and records a node fault. Unlike a real `exit`, this call returns, but the host then
-   * ignores the guest.
+   * ignores the process.
    * @param status - the exit code, or the name of the fatal signal
    * @param timer - the timer whose callback is running, if known
    */
@@ -112,11 +113,11 @@ export interface SimulatedProcess {
   /** Appends a chunk to stdin, and runs the program until it waits again. */
   input(chunk: Chunk): void;
   /**
-   * Called once at the end of the run, if the process is still alive, even if it is paused. The guest may still
-   * report faults and write to stderr. Its stdout is ignored, and no timer fires any more.
+   * Called once at the end of the run, if the process is still alive, even if it is paused. The process may
+   * still report faults and write to stderr. Its stdout is ignored, and no timer fires any more.
    */
   inspect?(): void;
-  /** Releases the guest's resources. Called once, when the node is killed. */
+  /** Releases the process's resources. Called once, when the node is killed. */
   dispose?(): void;
 }
 
@@ -124,8 +125,8 @@ export interface SimulatedProcess {
 export type CreateProcess = (system: SimulatedSystem) => SimulatedProcess;
 
 /**
- * Thrown to unwind a guest's stack when the run is over. The guest need not catch this error, and must not
- * blame it on the program.
+ * Thrown to unwind a program's stack when the run is over. A `SimulatedProcess` need not catch this error,
+ * and must not blame it on the program.
  */
 export class RunAborted extends Error {
   override readonly name: string = "RunAborted";

@@ -1,6 +1,6 @@
 /**
- * A guest's stderr. Heavy logging is not a bug, and would only slow a real process down. A guest cannot be
- * slowed, so lines over the rate limit are dropped from the trace, with a warning.
+ * A simulated process's stderr. Heavy logging is not a bug, and would only slow a real process down. A
+ * simulated one cannot be slowed, so lines over the rate limit are dropped from the trace, with a warning.
  */
 
 import { classifyOverlongLine } from "@gossip-glomers/simulator/host";

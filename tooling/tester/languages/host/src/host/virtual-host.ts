@@ -1,6 +1,6 @@
 /**
- * Runs each node as a guest, in this thread and in virtual time. A guest is a complete program that
- * communicates through stdin and stdout.
+ * Runs each node as a simulated process, in this thread and in virtual time. The node is a complete program
+ * that communicates through stdin and stdout.
  */
 
 import { NeedsRealTime, type RealTimeNeed } from "@gossip-glomers/engine/data";
@@ -182,7 +182,7 @@ interface NodeContext {
   readonly faults: FaultReporter;
 }
 
-/** Both sides of a node: the `HostedNode` that the run controls, and the `SimulatedSystem` that the guest uses. */
+/** Both sides of a node: a `HostedNode` for the run, and a `SimulatedSystem` for the process. */
 class VirtualNode implements HostedNode, SimulatedSystem {
   readonly name: string;
   readonly node: string;
@@ -199,8 +199,8 @@ class VirtualNode implements HostedNode, SimulatedSystem {
   #isInputScheduled = false;
   readonly #stdout: ProcessOutput;
   readonly #stderr: StderrLog;
-  /** Null once the node is killed, so that a finished run does not retain the guest's memory. */
-  #guest: SimulatedProcess | null;
+  /** Null once the node is killed, so that a finished run does not retain the process's memory. */
+  #process: SimulatedProcess | null;
   #state: "running" | "inspected" | "ended" = "running";
   /** The source locations of the current stdout write, and of the output line in progress. */
   #writeSource: SourceLocation | undefined;
@@ -228,8 +228,8 @@ class VirtualNode implements HostedNode, SimulatedSystem {
       (line) => events.log(name, line),
       (fault) => faults.report(fault),
     );
-    this.#guest = createProcess(this);
-    this.setTimer(0, () => this.#guest?.start());
+    this.#process = createProcess(this);
+    this.setTimer(0, () => this.#process?.start());
   }
 
   get unfinishedLine(): string | undefined {
@@ -240,8 +240,8 @@ class VirtualNode implements HostedNode, SimulatedSystem {
   deliver(message: Envelope): void {
     this.#stdin.write(`${printReceivedLine(message)}\n`, message.id);
     this.#dispatch(() => {
-      if (this.#guest?.splitsMessages !== true || this.#isInputScheduled) this.#passChunk();
-      else if (!this.#stdin.isEmpty) this.#guest.input(this.#stdin.readLine());
+      if (this.#process?.splitsMessages !== true || this.#isInputScheduled) this.#passChunk();
+      else if (!this.#stdin.isEmpty) this.#process.input(this.#stdin.readLine());
     });
   }
 
@@ -256,7 +256,7 @@ class VirtualNode implements HostedNode, SimulatedSystem {
   }
 
   /**
-   * Disconnects the guest from the network and the disk. The guest still finishes its current step, because
+   * Disconnects the process from the network and the disk. It still finishes its current step, because
    * we cannot unwind its stack in the middle of a call.
    */
   halt(): void {
@@ -268,17 +268,17 @@ class VirtualNode implements HostedNode, SimulatedSystem {
     if (this.#state !== "running") return;
     this.#state = "inspected";
     this.#context.machine.onStep(this.name);
-    this.#guest?.inspect?.();
+    this.#process?.inspect?.();
   }
 
   async kill(): Promise<void> {
-    const guest = this.#guest;
-    if (guest === null) return;
-    this.#guest = null;
+    const killed = this.#process;
+    if (killed === null) return;
+    this.#process = null;
     this.#state = "ended";
     this.#context.network.detach(this.name);
     this.#context.faults.finish();
-    guest.dispose?.();
+    killed.dispose?.();
     this.files.closeAll();
   }
 
@@ -325,7 +325,7 @@ class VirtualNode implements HostedNode, SimulatedSystem {
     else this.#lineSource ??= source;
     const { stdoutQuota } = this.#context.machine;
     stdoutQuota.use(this.#stdout.write(text, this.now()), text.length);
-    // Abort on a flood, because a guest cannot block on a full pipe as a real process would.
+    // Abort on a flood, because a simulated process cannot block on a full pipe as a real one would.
     const { flood } = this.#stdout;
     if (flood !== null) this.#abortForFlood("stdout", this.#stdout, `${flood} of virtual time`);
     const { violation } = stdoutQuota;
@@ -417,12 +417,12 @@ class VirtualNode implements HostedNode, SimulatedSystem {
   }
 
   /**
-   * Delivers buffered input to the guest. First waits for any other messages due at this instant, to batch
+   * Delivers buffered input to the process. First waits for any other messages due at this instant, to batch
    * them into one chunk.
    */
   #passChunk(): void {
     if (this.#stdin.isEmpty) return;
-    if (!this.#context.network.hasDueMessage(this.name)) this.#guest?.input(this.#stdin.readChunk());
+    if (!this.#context.network.hasDueMessage(this.name)) this.#process?.input(this.#stdin.readChunk());
     if (this.#stdin.isEmpty || this.#isInputScheduled) return;
     this.#isInputScheduled = true;
     this.setTimer(0, () => {

@@ -30,6 +30,6 @@ export interface ProcessInstrumentation {
   locateCall?(effect: Effect): SourceLocation | undefined;
   /** Returns the reply payload for an `ask` effect. */
   answer(effect: Effect): Uint8Array;
-  /** Handles any effect that the guest does not recognize. */
+  /** Handles any effect that `LockstepProcess` does not recognize. */
   apply(effect: Effect): void;
 }

@@ -32,7 +32,7 @@ async function execute(command: string, args: readonly string[], cwd: string): P
   await promisify(execFile)(command, args, { cwd });
 }
 
-/** Builds the shim and the hooks in the user's cache, so that the workbench tests can reuse them. */
+/** Builds the shim and the hooks in the user's cache, so that the CLI's tests can reuse them. */
 async function prepareTools(folder: string): Promise<{ shim: string; hookFlags: readonly string[] }> {
   const toolchain = await findToolchain(folder);
   const hookFlags = await prepareHooks(toolchain);

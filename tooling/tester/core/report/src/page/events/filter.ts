@@ -3,7 +3,7 @@
 /** A word or a "quoted phrase", which a leading minus negates. A minus before a digit is a sign. */
 const TERM = /(-(?=[^\d\s]))?(?:"([^"]*\s[^"]*)"|(\S+))/g;
 
-/** What a query can match in a row. */
+/** A table row's text and column values, which the filter compares with the terms of a query. */
 export interface Searchable {
   /** The text that the row shows. */
   readonly text: string;

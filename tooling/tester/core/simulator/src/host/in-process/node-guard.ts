@@ -169,7 +169,7 @@ function getModules(globals: SimulatedGlobals): SimulatedModules {
 }
 
 /**
- * Routes a node's uncaught errors to that node by patching `process.emit`. With a listener, the workbench or
+ * Routes a node's uncaught errors to that node by patching `process.emit`. With a listener, the CLI or the
  * test runner would also see the error and treat it as its own.
  */
 function interceptUncaughtErrors(owner: NodeJS.Process): Undo {

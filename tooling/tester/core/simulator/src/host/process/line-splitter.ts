@@ -35,8 +35,8 @@ export class LineSplitter {
   push(chunk: string): void {
     const text = this.#endedWithCarriageReturn && chunk.startsWith("\n") ? chunk.slice(1) : chunk;
     this.#endedWithCarriageReturn = chunk.endsWith("\r");
-    // Use `indexOf`, because it is much faster than `split` on short text. Guests push only one line at a
-    // time.
+    // Use `indexOf`, because it is much faster than `split` on short text. Programs in virtual time push
+    // only one line at a time.
     const normalized = text.includes("\r") ? text.replaceAll(/\r\n?/g, "\n") : text;
     let start = 0;
     for (let end = normalized.indexOf("\n"); end >= 0; end = normalized.indexOf("\n", start)) {

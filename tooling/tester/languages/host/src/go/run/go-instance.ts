@@ -1,5 +1,5 @@
 /**
- * Runs a Go program that was compiled to WebAssembly (GOOS=js), as a guest in virtual time.
+ * Runs a Go program in virtual time, after it has been compiled to WebAssembly (GOOS=js).
  *
  * On this target Go has one thread and no preemption, and does all I/O through WebAssembly imports. The
  * program runs until all goroutines block. We resume it for each event: input, a timer, or a finished file

@@ -1,4 +1,4 @@
-/** The part of the WebAssembly API that Go guests use. TypeScript declares it only together with the DOM. */
+/** The part of the WebAssembly API that we need to run Go. TypeScript declares it only with the DOM. */
 
 /** Compiled code. Threads can share it through `structuredClone`. */
 export interface WasmModule {

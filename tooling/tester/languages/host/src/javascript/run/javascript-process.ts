@@ -1,5 +1,5 @@
 /**
- * Runs a program that was written for Node as a guest.
+ * Runs an unmodified Node.js program in virtual time.
  *
  * Each process gets its own global scope and module instances. Node APIs that involve time, randomness or I/O
  * are either simulated or throw an explanatory error.
@@ -90,9 +90,9 @@ export async function loadJavaScript(program: JavaScriptProgram): Promise<Loaded
       const { instrumentModule, instrumentProgram } = await import("../record/instrument-program.ts");
       const instrumented = compileScripts(await instrumentProgram(program.modules), instrumentModule);
       return (system) => {
-        const guest = new JavaScriptProcess(system, shared, instrumented, false);
-        guest.reportTo(recorder.addProcess(system, (log) => new ScriptRecorder(log, locator)));
-        return guest;
+        const recorded = new JavaScriptProcess(system, shared, instrumented, false);
+        recorded.reportTo(recorder.addProcess(system, (log) => new ScriptRecorder(log, locator)));
+        return recorded;
       };
     },
     describeStack: () => locator.formatFrames().slice(0, MAX_PRINTED_FRAMES),

@@ -20,12 +20,12 @@ export async function runProcessThread(data: ThreadData): Promise<void> {
   // Creating the process makes system calls, so it has to wait for the first turn.
   const start = channel.receive();
   const { createProcess } = await loadJavaScript(data.program);
-  const guest = createProcess(system);
+  const simulated = createProcess(system);
 
   // Each turn is a callback of the event loop, so that the program's ticks and microtasks follow in Node's order.
   function takeTurn(command: Command): void {
-    if (command.kind === "start") guest.start();
-    if (command.kind === "input") guest.input(command.chunk);
+    if (command.kind === "start") simulated.start();
+    if (command.kind === "input") simulated.input(command.chunk);
     if (command.kind === "timer") system.fireTimer(command.id);
     setImmediate(() => takeTurn(channel.exchange({ kind: "idle" })));
   }

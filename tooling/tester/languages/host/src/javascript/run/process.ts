@@ -1,6 +1,6 @@
 /**
- * Simulates `process`, `performance`, `console` and `node:os` for a JavaScript guest, so that they behave the
- * same on every machine.
+ * Simulates `process`, `performance`, `console` and `node:os` for a JavaScript program, so that they behave
+ * the same on every machine.
  */
 import { Console } from "node:console";
 import { assertFunction, createHrtime, toUnixMs } from "@gossip-glomers/simulator/host";

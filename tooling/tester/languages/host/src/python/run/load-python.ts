@@ -1,6 +1,6 @@
 /**
- * Runs an unmodified Python program as a guest. A fork server loads the runner once, and then forks a process
- * for each node.
+ * Runs an unmodified Python program in virtual time. A fork server loads the runner once, and then forks a
+ * process for each node.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { CreateProcess } from "../../host/simulated-process.ts";

@@ -1,6 +1,6 @@
 /**
- * Runs an unmodified Rust program as a guest. A fork server loads the shim, and then forks one process per
- * node.
+ * Runs an unmodified Rust program in virtual time. A fork server loads the shim, and then forks one process
+ * per node.
  */
 import type { CreateProcess } from "../../host/simulated-process.ts";
 import type { ForkServer, ServerCommand } from "../../process/fork-server.ts";

@@ -20,7 +20,7 @@ const (
 	callAttach           = 16 // The buffer is Host.
 	callBeginPause       = 17 // Returns for how many milliseconds to preempt the goroutine.
 	callEndPause         = 18
-	callReportFault      = 19 // The buffer is JSON, as in trace/concurrency.ts of the history package.
+	callReportFault      = 19 // The buffer is JSON, as in core/trace/src/trace/concurrency.ts.
 	callReportPreemption = 20 // Likewise.
 	callFindCaller       = 21 // Returns the author's line on the stack, or 0. The buffer gets its file's path.
 	callRecord           = 22 // The buffer is a record; see recording.go.

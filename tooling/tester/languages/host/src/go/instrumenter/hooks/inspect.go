@@ -17,7 +17,7 @@ const maxStackDepth = 64
 const mainGoroutineID = 1
 
 type waitJSON struct {
-	// One of the kinds of GoroutineWait in the history package.
+	// One of the kinds of GoroutineWait in the trace package.
 	On string `json:"on"`
 	// The function of a dependency in which the goroutine waits, if On is "call".
 	Callee string     `json:"callee"`

@@ -136,7 +136,7 @@ func (f *sourceFile) findChangedContainer(call *ast.CallExpr) ast.Expr {
 	return selector.X
 }
 
-// chooseAction returns one of LINE_ACTIONS in trace/execution.ts of the history package.
+// chooseAction returns one of LINE_ACTIONS in core/trace/src/trace/execution.ts.
 func (f *sourceFile) chooseAction(statement ast.Stmt) string {
 	switch s := statement.(type) {
 	case *ast.IfStmt:

@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// The roles of a line, as in trace/execution.ts of the history package.
+// The roles of a line, as in core/trace/src/trace/execution.ts.
 const (
 	rolePlumbing = "plumbing"
 	roleMinor    = "minor"

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from . import channel, holds, locks, observers, scheduler, sources, strands, values
 from .strands import Strand
 
-#: The kinds of `WAIT_KINDS` in the history package, by the standard class whose method waits.
+#: The kinds of `WAIT_KINDS` in the trace package, by the standard class whose method waits.
 KINDS_BY_CLASS = {
     "Lock": "mutex",
     "Queue": "queue",
