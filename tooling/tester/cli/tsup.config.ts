@@ -85,7 +85,7 @@ const configureMain = (): Options => ({
   ...commandLine,
   // Keep the output of the concurrent compiler build.
   clean: ["!typescript-compiler.cjs", "!parsers.cjs"],
-  define: { BUILT_FONT_FACES: JSON.stringify(readFontFaces()) },
+  define: { BUILT_FONT_FACES: JSON.stringify(readFontFaces()), IS_BUNDLED: "true" },
 });
 
 export default defineConfig(() => [configureMain(), compiler]);

@@ -18,7 +18,7 @@ import { closeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { explainStuckWorkload, publishRunningCall, runUnguarded } from "@gossip-glomers/engine/data";
 import type { WatchdogLimits } from "@gossip-glomers/engine/watchdog";
-import { isBeingDebugged } from "@gossip-glomers/host/node";
+import { isBeingDebugged, locateBundledScript } from "@gossip-glomers/host/node";
 import { getThreadId } from "@gossip-glomers/host/thread-timer";
 import { INTERRUPTS, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
 
@@ -28,12 +28,6 @@ export type EndlessLoopHandler = (message: string) => void;
 /** Generous, because checking a long history also blocks the event loop for several seconds. */
 const STALL_TIMEOUT_MS = 10_000;
 const HEARTBEATS_PER_TIMEOUT = 10;
-
-/** The thread's bundled entry point. Tests run this file from source, so they need the path into `dist`. */
-const THREAD_URL = new URL(
-  import.meta.url.endsWith(".ts") ? "../../dist/watchdog-thread.js" : "./watchdog-thread.js",
-  import.meta.url,
-);
 
 /** By default, a thread reserves so much address space for code that it cannot start under `ulimit -v`. */
 const THREAD_LIMITS = { codeRangeSizeMb: 16 };
@@ -111,8 +105,9 @@ function setLimit(name: keyof WatchdogLimits, value: number): void {
 
 function startThread(): Worker {
   const workerData: WatchdogData = { status, seed: sharedSeed, threadId: getThreadId() };
+  const url = locateBundledScript("watchdog-thread.js");
   // The flags of this process, such as --input-type or --import, are not meant for the thread.
-  const worker = new Worker(THREAD_URL, { execArgv: [], workerData, resourceLimits: THREAD_LIMITS });
+  const worker = new Worker(url, { execArgv: [], workerData, resourceLimits: THREAD_LIMITS });
   // Continue without a watchdog if the thread fails, for example because a user's bundle omits its file.
   worker.on("error", () => {});
   worker.unref();

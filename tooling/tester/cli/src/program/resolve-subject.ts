@@ -9,6 +9,7 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { InvalidValue, OptionError, type Subject } from "@gossip-glomers/engine";
 import {
+  locateBundledScript,
   type PoolOptions,
   readWorkerLimits,
   SimulationWorker,
@@ -27,12 +28,6 @@ import type { BuildControls } from "./run-build.ts";
 import { detectLanguage, detectRuntime } from "./runtimes/detect.ts";
 import type { ResolvedModule, Runtime } from "./runtimes/runtime.ts";
 import { createSelfTestRunner } from "./self-test.ts";
-
-/** The bundled worker. Tests run this file from source, so they need the path into `dist`. */
-const WORKER_URL = new URL(
-  import.meta.url.endsWith(".ts") ? "../../dist/simulation-worker.js" : "./simulation-worker.js",
-  import.meta.url,
-);
 
 /**
  * Finds the executable, or builds the guest and loads it into a worker.
@@ -106,7 +101,11 @@ export async function resolveSubject(
 }
 
 export function getWorkerOptions(directory: string): WorkerOptions {
-  return { url: WORKER_URL, directory, limits: readWorkerLimits(process.env) };
+  return {
+    url: locateBundledScript("simulation-worker.js"),
+    directory,
+    limits: readWorkerLimits(process.env),
+  };
 }
 
 function printWarning(text: string): void {

@@ -1,6 +1,7 @@
 /** For the main thread: builds programs, and runs them in worker threads. The builders load on first use. */
 
 export { findCacheFolder } from "./build-cache.ts";
+export { locateBundledScript } from "./bundled-script.ts";
 export { CompileError } from "./compile-error.ts";
 export { isBeingDebugged } from "./debugger.ts";
 export { readProgramFile, readSource, toUserPath } from "./files.ts";

@@ -2,13 +2,11 @@
 import { realpathSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Subject } from "@gossip-glomers/engine";
+import { locateBundledScript } from "@gossip-glomers/host/node";
 import { findOnPath } from "../command-line.ts";
 import { joinWords } from "../find/discovery/candidate.ts";
 
-/** The bundled launcher. Tests run this file from source, so they need the path into `dist`. */
-export const LAUNCHER = fileURLToPath(
-  new URL(import.meta.url.endsWith(".ts") ? "../../../dist/launcher.js" : "./launcher.js", import.meta.url),
-);
+export const LAUNCHER = fileURLToPath(locateBundledScript("launcher.js"));
 
 /** @param words - the arguments of `node` */
 export function startWithNode(subject: Subject, words: readonly string[], directory: string): Subject {
