@@ -68,7 +68,6 @@ export {
   wasStartCrowded,
 } from "./challenges/machine-load.ts";
 export { matchParts, withDefaultPreemption, withVirtualTimeDefaults } from "./challenges/match-challenges.ts";
-export { MessageCounter } from "./challenges/message-budget.ts";
 export * from "./challenges/metrics.ts";
 export { nameRun } from "./challenges/name-run.ts";
 export { findNarrowPass, type NarrowPass } from "./challenges/narrow-pass.ts";
@@ -92,6 +91,7 @@ export * from "./options/test-options.ts";
 export * from "./options/write-options.ts";
 export { adviseOnImport } from "./run/import-advice.ts";
 export { type Checks, judgeRun } from "./run/judge-run.ts";
+export { MessageCounter } from "./run/message-counter.ts";
 export type { JudgedRun, RunOutcome, RunResult } from "./run/outcome.ts";
 export { isWrongAnswer } from "./run/proof.ts";
 export { MAX_MEGABYTES_PER_RUN } from "./run/simulation-budget.ts";

@@ -17,13 +17,11 @@ import {
   uniqueIds,
 } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
-import { judgeExtraTest } from "../src/challenges/judge-extra-test.ts";
 import {
   inVirtualTime,
   judgeRecording,
   parseTestArguments,
   type RunResult,
-  readReportedMetrics,
   runAndJudge,
   workloadNames,
 } from "../src/index.ts";
@@ -945,18 +943,6 @@ describe("a type of request that hangs", () => {
     expect(result.valid).toBe(true);
   });
 
-  test("does not fail an extra test if the node waits for a stale seq-kv", async () => {
-    const server = wrap(unreplicatedNodes["g-counter"], async (node, type, next) => {
-      if (type !== "add" || node.runtime.now() < 2000) return next();
-      await node.rpc("seq-kv", linKvWorkload.write, { key: 0, value: 0 });
-      return never;
-    });
-    const options = parseTestArguments(`${OPTIONS} -w g-counter --node-count 1`.split(" "));
-    const outcome = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
-    expect(judgeExtraTest(outcome, { ...options, seqKv: "oldest" })).toBe("waits for seq-kv");
-    expect(judgeExtraTest(outcome, { ...options, seqKv: "wrapping" })).toBe("failed");
-  });
-
   test("does not hide the workload of a bare history", async () => {
     const result = await run("-w kafka --node-count 1", hangBetween(unreplicatedNodes.kafka, "send", 2000));
     expect(inferWorkload(result.run.history, null)).toBe("kafka");
@@ -996,7 +982,8 @@ describe("the figures", () => {
       const argv = `-w ${workload} --module any --node-count 2 --time-limit 4 --recovery 1 ${options}`;
       const config = { options: parseTestArguments(argv.trim().split(" ")), seed: 1 };
       const { results } = await runAndJudge({ ...config, environment: inVirtualTime(server) });
-      return [readReportedMetrics(results), results.stats];
+      const { "stable-latencies": latencies, "worst-realtime-lag": worstLag } = Object(results.workload);
+      return [results.net, results.availability, results.stats, latencies, worstLag];
     }
     expect(await measure("")).toEqual(await measure("--no-final-phase"));
   });

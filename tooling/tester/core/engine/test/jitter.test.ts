@@ -1,7 +1,7 @@
 /** `--jitter` staggers the nodes, but does nothing to them that Maelstrom could not. */
 import { broadcast, message, type Node } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
-import { inVirtualTime, PARTS, parseTestArguments, planRuns, runAndJudge } from "../src/index.ts";
+import { inVirtualTime, parseTestArguments, runAndJudge } from "../src/index.ts";
 
 const NODE_COUNT = 5;
 const hello = message<{ sequence: number }>("hello");
@@ -65,14 +65,3 @@ test.each([0, 100])(
     );
   },
 );
-
-test("only the contention tests of 3b and 3c, and the official tests of 3d and 3e, have jitter", () => {
-  const runs = PARTS.flatMap((part) => planRuns(part).map((run) => ({ ...run, id: part.id })));
-  const withJitter = runs.filter(({ args }) => args.includes("--jitter"));
-  expect(withJitter.map(({ id, name }) => `${id} ${name}`)).toEqual([
-    "3b contention",
-    "3c contention",
-    "3d official",
-    "3e official",
-  ]);
-});

@@ -4,6 +4,7 @@
  *
  * Source: https://fly.io/dist-sys/
  */
+import { OFFICIAL_TESTS } from "../options/official-tests.ts";
 import type { MetricName } from "./metrics.ts";
 
 /**
@@ -62,10 +63,6 @@ export interface Part {
   readonly targets: readonly Requirement[];
 }
 
-const EFFICIENT_BROADCAST = "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
-const KAFKA = "-w kafka --concurrency 2n --time-limit 20 --rate 1000";
-const TXN = "-w txn-rw-register --time-limit 20 --rate 1000 --concurrency 2n --availability total";
-
 /** The metric starts counting after a 2 s grace period, so a limit of 2 s allows 4 s in total. */
 const RECOVERS_FROM_HUB_LOSS = below(
   "max side latency",
@@ -78,7 +75,7 @@ export const PARTS: readonly Part[] = [
     id: "1",
     challenge: "echo",
     what: "echo",
-    args: "-w echo --node-count 1 --time-limit 10",
+    args: OFFICIAL_TESTS.echo,
     limit: [],
     targets: [],
   },
@@ -86,7 +83,7 @@ export const PARTS: readonly Part[] = [
     id: "2",
     challenge: "unique-ids",
     what: "unique IDs under partitions",
-    args: "-w unique-ids --time-limit 30 --rate 1000 --node-count 3 --availability total --nemesis partition",
+    args: OFFICIAL_TESTS.uniqueIds,
     limit: [],
     targets: [atMost("server messages", 0)],
   },
@@ -94,7 +91,7 @@ export const PARTS: readonly Part[] = [
     id: "3a",
     challenge: "broadcast",
     what: "broadcast on one node",
-    args: "-w broadcast --node-count 1 --time-limit 20 --rate 10",
+    args: OFFICIAL_TESTS.singleNodeBroadcast,
     limit: [],
     targets: [],
   },
@@ -102,7 +99,7 @@ export const PARTS: readonly Part[] = [
     id: "3b",
     challenge: "broadcast",
     what: "broadcast on five nodes",
-    args: "-w broadcast --node-count 5 --time-limit 20 --rate 10",
+    args: OFFICIAL_TESTS.multiNodeBroadcast,
     limit: [],
     targets: [],
   },
@@ -110,7 +107,7 @@ export const PARTS: readonly Part[] = [
     id: "3c",
     challenge: "broadcast",
     what: "broadcast under partitions",
-    args: "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
+    args: OFFICIAL_TESTS.partitionedBroadcast,
     limit: [],
     demands: ["own values"],
     // 3c has no official latency limit. Our target is loose enough for any working overlay network.
@@ -122,7 +119,7 @@ export const PARTS: readonly Part[] = [
     id: "3d",
     challenge: "broadcast",
     what: "efficient broadcast, quick",
-    args: EFFICIENT_BROADCAST,
+    args: OFFICIAL_TESTS.efficientBroadcast,
     limit: [below("msgs/op", 30), below("median latency", 400), below("max latency", 600)],
     demands: ["own values", "partition tolerance"],
     targets: [atMost("msgs/op", 2), atMost("server bytes", 1.3e6), atMostInVirtualTime("max latency", 420)],
@@ -131,7 +128,7 @@ export const PARTS: readonly Part[] = [
     id: "3e",
     challenge: "broadcast",
     what: "efficient broadcast, frugal",
-    args: EFFICIENT_BROADCAST,
+    args: OFFICIAL_TESTS.efficientBroadcast,
     limit: [below("msgs/op", 20), below("median latency", 1000), below("max latency", 2000)],
     demands: ["own values", "partition tolerance"],
     buildsOn: "3d",
@@ -145,7 +142,7 @@ export const PARTS: readonly Part[] = [
     id: "3d+f",
     challenge: "broadcast",
     what: "3d under partitions",
-    args: `${EFFICIENT_BROADCAST} --nemesis partition`,
+    args: `${OFFICIAL_TESTS.efficientBroadcast} --nemesis partition`,
     limit: null,
     demands: ["own values"],
     targets: [atMost("msgs/op", 2.5), RECOVERS_FROM_HUB_LOSS],
@@ -154,7 +151,7 @@ export const PARTS: readonly Part[] = [
     id: "3e+f",
     challenge: "broadcast",
     what: "3e under partitions",
-    args: `${EFFICIENT_BROADCAST} --nemesis partition`,
+    args: `${OFFICIAL_TESTS.efficientBroadcast} --nemesis partition`,
     limit: null,
     demands: ["own values"],
     targets: [atMost("msgs/op", 1.5), RECOVERS_FROM_HUB_LOSS],
@@ -163,7 +160,7 @@ export const PARTS: readonly Part[] = [
     id: "4",
     challenge: "g-counter",
     what: "grow-only counter",
-    args: "-w g-counter --node-count 3 --rate 100 --time-limit 20 --nemesis partition",
+    args: OFFICIAL_TESTS.counter,
     limit: [],
     targets: [
       atMost("msgs/op", 1.2),
@@ -175,7 +172,7 @@ export const PARTS: readonly Part[] = [
     id: "5a",
     challenge: "kafka",
     what: "log on one node",
-    args: `${KAFKA} --node-count 1`,
+    args: OFFICIAL_TESTS.singleNodeLog,
     limit: [],
     targets: [],
   },
@@ -183,7 +180,7 @@ export const PARTS: readonly Part[] = [
     id: "5b",
     challenge: "kafka",
     what: "log on two nodes",
-    args: `${KAFKA} --node-count 2`,
+    args: OFFICIAL_TESTS.multiNodeLog,
     limit: [],
     targets: [],
   },
@@ -191,7 +188,7 @@ export const PARTS: readonly Part[] = [
     id: "5c",
     challenge: "kafka",
     what: "efficient log",
-    args: `${KAFKA} --node-count 2`,
+    args: OFFICIAL_TESTS.multiNodeLog,
     limit: [{ measure: "msgs/op", lessThanPart: "5b", means: "more efficient than 5b" }],
     targets: [atMost("msgs/op", 0.68), atMost("server bytes", 3e6), atMost("worst lag", 0.05)],
   },
@@ -199,7 +196,7 @@ export const PARTS: readonly Part[] = [
     id: "5c+f",
     challenge: "kafka",
     what: "5c under partitions",
-    args: `${KAFKA} --node-count 2 --nemesis partition`,
+    args: `${OFFICIAL_TESTS.multiNodeLog} --nemesis partition`,
     limit: null,
     targets: [atMost("failed sends while cut", 0, "sends keep succeeding on both sides")],
   },
@@ -207,7 +204,7 @@ export const PARTS: readonly Part[] = [
     id: "6a",
     challenge: "txn",
     what: "transactions on one node",
-    args: `${TXN} --consistency-models read-uncommitted --node-count 1`,
+    args: OFFICIAL_TESTS.singleNodeTransactions,
     limit: [],
     targets: [],
   },
@@ -215,7 +212,7 @@ export const PARTS: readonly Part[] = [
     id: "6b",
     challenge: "txn",
     what: "read uncommitted under partitions",
-    args: `${TXN} --consistency-models read-uncommitted --node-count 2 --nemesis partition`,
+    args: OFFICIAL_TESTS.readUncommitted,
     limit: [],
     demands: ["own transactions"],
     targets: [],
@@ -224,7 +221,7 @@ export const PARTS: readonly Part[] = [
     id: "6c",
     challenge: "txn",
     what: "read committed under partitions",
-    args: `${TXN} --consistency-models read-committed --node-count 2 --nemesis partition`,
+    args: OFFICIAL_TESTS.readCommitted,
     limit: [],
     demands: ["own transactions"],
     // Traffic grows with the length of a partition, so the byte target allows for a partition that lasts the

@@ -4,6 +4,7 @@ import { buildTraceHeader } from "../options/write-options.ts";
 import { CLIENT_TIMEOUT_MS } from "../run/suspension.ts";
 import { hasDemand, PARTS } from "./challenges.ts";
 import { listExtraTests } from "./extra-tests.ts";
+import { planRuns } from "./plan.ts";
 
 const parse = (args: readonly string[]) => parseTestArguments([...args, "--bin", "any"]);
 
@@ -186,4 +187,15 @@ describe("the rolling partition of five nodes", () => {
     }
     expect(new Set(broadcasts.map(({ value }) => value)).size).toBe(broadcasts.length);
   });
+});
+
+it("only the contention tests of 3b and 3c, and the official tests of 3d and 3e, have jitter", () => {
+  const runs = PARTS.flatMap((part) => planRuns(part).map((run) => ({ ...run, id: part.id })));
+  const withJitter = runs.filter(({ args }) => args.includes("--jitter"));
+  expect(withJitter.map(({ id, name }) => `${id} ${name}`)).toEqual([
+    "3b contention",
+    "3c contention",
+    "3d official",
+    "3e official",
+  ]);
 });

@@ -17,6 +17,7 @@
  * schedule, run the tests in `test/waiting-nodes`.
  */
 import type { TestOptions } from "../options/resolved-options.ts";
+import { MAX_FAST_LATENCY_MS } from "../options/test-options.ts";
 import { toRunArguments } from "../options/write-options.ts";
 import { parseScript } from "../script/notation.ts";
 import { selectWorkload } from "../workloads/registry.ts";
@@ -54,9 +55,9 @@ export interface ExtraTest {
 
 /**
  * The mean latency of an extra test: enough to overlap about six requests, but too short to trigger a node's
- * timeouts.
+ * timeouts, or to hide a message storm.
  */
-export const EXTRA_TEST_LATENCY_MS = 2;
+export const EXTRA_TEST_LATENCY_MS: number = MAX_FAST_LATENCY_MS;
 
 const CALM_RATE = 20;
 const BURST_RATE = 300;

@@ -1,5 +1,6 @@
 /** Ends an official test once it has far exceeded its message limit. A near miss runs to the end. */
-import { involvesClient, type TraceEvent, type TraceSink } from "@gossip-glomers/trace";
+import type { TraceEvent } from "@gossip-glomers/trace";
+import { MessageCounter } from "../run/message-counter.ts";
 import type { Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
@@ -33,24 +34,6 @@ export function planMessageBudget(part: Part, isRealTime: boolean): MessageBudge
     maxMessages: messagesPerOp * rate * timeLimitSeconds,
     minMessagesPerOp: Math.floor(messagesPerOp / MAX_OPERATIONS_FACTOR),
   };
-}
-
-/**
- * Counts server messages and client operations until the final operations begin. The official figures may
- * exclude later messages.
- */
-export class MessageCounter implements TraceSink {
-  messages = 0;
-  operations = 0;
-  #hasEnded = false;
-
-  write(event: TraceEvent): void {
-    if (this.#hasEnded) return;
-    if (event.kind === "send" && !involvesClient(event)) this.messages += 1;
-    if (event.kind !== "op" || event.op.type !== "invoke" || event.op.process === "nemesis") return;
-    this.operations += 1;
-    this.#hasEnded = event.op.final === true;
-  }
 }
 
 export function exceedsBudget(events: readonly TraceEvent[], { maxMessages }: MessageBudget): boolean {

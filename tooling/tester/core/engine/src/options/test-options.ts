@@ -63,6 +63,9 @@ const nodeName: Parse<string> = (text) => {
  */
 export const DEFAULT_HOP_MS = 1;
 
+/** Up to this mean latency, the storm limit can tell a forwarding loop from periodic gossip. */
+export const MAX_FAST_LATENCY_MS = 2;
+
 /** Above this many operations per second, the default latency drops below `DEFAULT_HOP_MS`. */
 const MAX_RATE_OF_DEFAULT_HOP = 200;
 

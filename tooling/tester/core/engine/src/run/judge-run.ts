@@ -14,7 +14,7 @@ import {
   type Run,
   type TraceHeader,
 } from "@gossip-glomers/trace";
-import { matchParts } from "../challenges/match-challenges.ts";
+import { findOfficialTest } from "../options/official-tests.ts";
 import { isExcusedInScript } from "../script/excuses.ts";
 import { listUnfiredLines } from "../script/unfired-faults.ts";
 import { computePatience } from "../workloads/final-phase.ts";
@@ -131,7 +131,7 @@ function runCheckers(
     // Only the checkers of sets and counters read this. The default model is for transactions.
     forbidsStaleReads: checks.consistencyModels.includes("linearizable"),
     isExcused,
-    isOfficialTest: checks.header !== undefined && matchParts(checks.header).length > 0,
+    isOfficialTest: checks.header !== undefined && findOfficialTest(checks.header) !== undefined,
     ...(isAnswer && { isAnswer }),
     ...(isRefusal && { isRefusal }),
     ...(checks.finalPhase === true && { finalPhaseRules }),

@@ -27,8 +27,7 @@ import {
   type TraceEvent,
   type TraceSink,
 } from "@gossip-glomers/trace";
-import { EXTRA_TEST_LATENCY_MS } from "../challenges/extra-tests.ts";
-import { DEFAULT_HOP_MS } from "../options/test-options.ts";
+import { DEFAULT_HOP_MS, MAX_FAST_LATENCY_MS } from "../options/test-options.ts";
 import { CrashLoops } from "./crash-loops.ts";
 import { LoopTracker } from "./loop-tracker.ts";
 import { Polls, printWithoutIds } from "./polls.ts";
@@ -161,9 +160,9 @@ export class StormLimit implements TraceSink {
     this.#latencyMs = latencyMs;
     // Allow gaps within a burst only on a fast network. On a slow one, a large cluster's periodic gossip
     // could look like a burst.
-    const isFastNetwork = latencyMs > 0 && latencyMs <= EXTRA_TEST_LATENCY_MS;
+    const isFastNetwork = latencyMs > 0 && latencyMs <= MAX_FAST_LATENCY_MS;
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
-    const hasOverlappingHops = hasJitter && latencyMs > EXTRA_TEST_LATENCY_MS;
+    const hasOverlappingHops = hasJitter && latencyMs > MAX_FAST_LATENCY_MS;
     this.#repeatsPerNewMessage = hasOverlappingHops ? JITTERED_REPEATS_PER_NEW_MESSAGE : Infinity;
     this.#loops = new LoopTracker(nodeCount, (message) => this.#isSenderResuming(message));
     this.#crashLoops = new CrashLoops({
@@ -208,7 +207,7 @@ export class StormLimit implements TraceSink {
     }
     // Skip the circulation experiment on a slow network. Virtual time does not detect such loops either,
     // because every slow hop ends a burst.
-    if (this.#latencyMs > EXTRA_TEST_LATENCY_MS) return;
+    if (this.#latencyMs > MAX_FAST_LATENCY_MS) return;
     const gate = new RepeatGate(clock, {
       isComparing: () => this.#messages > UNCOMPARED_MESSAGES,
       getMaxRepeats: () => this.#getMaxRepeats(),
