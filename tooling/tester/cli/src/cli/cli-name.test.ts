@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
-import { applyCliName, detectCliName, setCliName } from "./cli-name.ts";
+import { setCliName } from "./cli-name.ts";
+import { applyCliName, detectCliName } from "./detect-cli-name.ts";
 
 let root: string;
 const at = (path: string): string => join(root, path);

@@ -2,7 +2,7 @@
  * Graceful shutdown after a signal or an uncaught exception.
  *
  * The first interruption aborts the run: its nodes are killed, and its store is closed so that the events
- * so far can be read. That may hang if the workbench itself is broken, so a second signal or a timeout
+ * so far can be read. That may hang if glomers itself is broken, so a second signal or a timeout
  * forces the process to exit. Nodes are killed in that case, too.
  */
 import type { ChildProcess } from "node:child_process";

@@ -6,11 +6,12 @@
  */
 import { OptionError, type RawOptions } from "@gossip-glomers/engine/data";
 import { Command as Commander, CommanderError, Option } from "commander";
-import { normalizeArguments, splitAtTerminator } from "../cli/argv.ts";
-import { applyCliName } from "../cli/cli-name.ts";
+import { splitAtTerminator } from "../cli/argv.ts";
 import type { Command, CommandLine, Invocation } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
+import { applyCliName } from "../cli/detect-cli-name.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { normalizeArguments } from "../cli/normalize-arguments.ts";
 import {
   helpHint,
   readProgramOperands,

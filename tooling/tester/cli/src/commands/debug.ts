@@ -16,7 +16,8 @@ import { runDebugSession } from "../debug/session.ts";
 import { requireWorkload, resolveReplayedProgram, selectTarget } from "../debug/stored-run.ts";
 import { admitRun } from "../large-history/admit-run.ts";
 import { findLatestRun } from "../store/find-runs.ts";
-import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
+import { resolveNamedWorkload } from "../workload/stored-run-option.ts";
+import { storedRunWorkloadOption } from "./stored-run-workload.ts";
 
 export const debug = defineCommand({
   description:

@@ -8,9 +8,9 @@ import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { openBrowser } from "../cli/open-browser.ts";
 import { runAndStore } from "../run/run-and-store.ts";
 import { createBuiltInTest } from "../run/test.ts";
-import { openBrowser } from "../store/browser.ts";
 import { PAGE_FILE, writePage } from "../store/write-page.ts";
 import { racyCounter, retryingBroadcast, sendOnceBroadcast } from "./demo-servers.ts";
 

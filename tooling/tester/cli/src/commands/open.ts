@@ -7,11 +7,13 @@ import { readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/trace/store";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
+import { openBrowser } from "../cli/open-browser.ts";
 import { admitRun, measureRun } from "../large-history/admit-run.ts";
-import { openBrowser, toBrowserUrl } from "../store/browser.ts";
+import { toBrowserUrl } from "../store/browser.ts";
 import { findLatestRun } from "../store/find-runs.ts";
 import { isPageOutdated, PAGE_FILE, writePage } from "../store/write-page.ts";
-import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
+import { resolveNamedWorkload } from "../workload/stored-run-option.ts";
+import { storedRunWorkloadOption } from "./stored-run-workload.ts";
 
 export const open = defineCommand({
   description:

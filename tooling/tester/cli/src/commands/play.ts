@@ -7,9 +7,9 @@ import { selectParts } from "../challenges/assign/solutions.ts";
 import { getTestArguments, getWorkload } from "../challenges/part-options.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
+import { openBrowser } from "../cli/open-browser.ts";
 import { portOption, serveUntilAborted } from "../serve/http.ts";
 import { ProgramRunner } from "../serve/program-runner.ts";
-import { openBrowser } from "../store/browser.ts";
 
 export const play = defineCommand({
   description:

@@ -14,7 +14,8 @@ import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { findStoredCase, loadStoredCase, readLeadingError } from "../shrink/stored-case.ts";
 import { findLatestRun } from "../store/find-runs.ts";
 import { loadInvariants } from "../workload/load-invariants.ts";
-import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
+import { resolveNamedWorkload } from "../workload/stored-run-option.ts";
+import { storedRunWorkloadOption } from "./stored-run-workload.ts";
 
 export const shrink = defineCommand({
   description:

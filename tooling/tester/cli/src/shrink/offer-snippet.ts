@@ -5,7 +5,6 @@ import { hasOperations, type RunOutcome } from "@gossip-glomers/engine";
 import { readProgramFile } from "@gossip-glomers/host/node";
 import { listCrashes } from "@gossip-glomers/trace";
 import { ifAccessible } from "@gossip-glomers/trace/file-system";
-import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
 import { readTools } from "../program/find/package-manifest.ts";
 import { resolveSubjectPath } from "../program/resolve-subject.ts";
@@ -41,13 +40,14 @@ export async function offerSnippet(
   found: CompletedRun,
   title: string,
   budget: Budget,
-  { directory, interruption }: Context,
+  directory: string,
+  signal: AbortSignal,
 ): Promise<readonly string[]> {
   const { subject, folder } = run;
   if (subject.kind !== "module" || subject.runtime.isServer !== true) return [];
   // Only the test gets aimed kills. It needs just the same kind of failure, whereas the report must keep its cause.
   const failsAlike = (outcome: RunOutcome): boolean => failureCause(outcome) === failureCause(run.outcome);
-  const trials = new Trials(failsAlike, run, budget, { signal: interruption.signal });
+  const trials = new Trials(failsAlike, run, budget, { signal });
   const { options, seed } = await aimTimedKills(run, trials);
   const snippet = {
     title,

@@ -1,14 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildTestCommand, parseTestArguments, splitShellWords } from "@gossip-glomers/engine";
-import { expect, onTestFinished, test } from "vitest";
-import { createTempDirectory } from "../../test/utils/glomers.ts";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { expect, test } from "vitest";
 import { splitAtTerminator } from "../cli/argv.ts";
 import { quoteScript, shortenReplayCommand } from "./script-file.ts";
 
 function shortenScriptOf(operationCount: number) {
-  const { path, remove } = createTempDirectory();
-  onTestFinished(remove);
+  const path = createProject({});
   const script = Array.from({ length: operationCount }, (_, index) => ["--at", `${index}s n0 generate`]);
   const argv = ["-w", "unique-ids", "--bin", "./ids", "--node-count", "1", "--seed", "7", ...script.flat()];
   const options = parseTestArguments(argv, ["-v"]);

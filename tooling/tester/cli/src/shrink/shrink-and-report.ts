@@ -93,7 +93,9 @@ export async function shrinkAndReport(
   if (found.subject.kind === "bin") lines.push(...noteUnofficialFaults(shrunk));
   lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
   const snippetBudget = chooseHardeningBudget(budget, trials.remainingMs);
-  lines.push(...(await offerSnippet({ ...shrunk, folder }, found, headline, snippetBudget, context)));
+  lines.push(
+    ...(await offerSnippet({ ...shrunk, folder }, found, headline, snippetBudget, directory, signal)),
+  );
   const replayCommand = shortenReplayCommand(shrunk, folder, directory);
   if (replayCommand !== again) lines.push(...quoteScript(shrunk.options));
   output.print(`${lines.join("\n")}\n`);

@@ -17,7 +17,7 @@ import {
 } from "@gossip-glomers/report/terminal";
 import { type RunCode, runOfEvents } from "@gossip-glomers/trace";
 import manifest from "../../package.json" with { type: "json" };
-import { detectCliName } from "../cli/cli-name.ts";
+import { detectCliName } from "../cli/detect-cli-name.ts";
 import { failureCause } from "../run/cause.ts";
 import { isExcused } from "../run/real-modules.ts";
 import { storeRun } from "../run/run-and-store.ts";

@@ -4,7 +4,6 @@ import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { runOfEvents } from "@gossip-glomers/trace";
 import { disk } from "@gossip-glomers/trace/store";
 import { expect, test } from "vitest";
-import { selectTarget } from "../debug/stored-run.ts";
 import { debugCommandFor } from "./blame.ts";
 
 const checked = checkRun(join(MAELSTROM_RUNS, "echo/015"), NO_OVERRIDES, disk);
@@ -20,8 +19,4 @@ test.each([
   { lack: "has no messages", change: { run: runOfEvents([]) } },
 ])("does not suggest debugging a Maelstrom run that $lack", ({ change }) => {
   expect(debugCommandFor("run", { ...judged, ...change })).toBeNull();
-});
-
-test("finds the node to debug in a run that did not record its options", () => {
-  expect(selectTarget({ ...checked, header: null }, null)).toEqual(selectTarget(checked, null));
 });

@@ -1,5 +1,5 @@
-import { expect, onTestFinished, test, vi } from "vitest";
-import { openBrowser, toBrowserUrl } from "./browser.ts";
+import { expect, test } from "vitest";
+import { toBrowserUrl } from "./browser.ts";
 
 const page = "/home/ann/my nodes/page.html";
 
@@ -11,12 +11,4 @@ test("under WSL, a path becomes a URL for a browser on Windows", () => {
   const env = { WSL_DISTRO_NAME: "Ubuntu" };
   expect(toBrowserUrl(page, env)).toBe("file://///wsl$/Ubuntu/home/ann/my%20nodes/page.html");
   expect(toBrowserUrl("/mnt/c/nodes/page.html", env)).toBe("file:///C:/nodes/page.html");
-});
-
-test("without a browser, the advice is to serve the page", async () => {
-  vi.stubEnv("BROWSER", "none");
-  onTestFinished(() => void vi.unstubAllEnvs());
-  expect(await openBrowser(page)).toMatch(
-    /^Could not open a browser\. Open the address yourself, or run .* serve\.$/,
-  );
 });

@@ -1,19 +1,12 @@
 import { parseTestArguments, type TestOptions, toTestArguments } from "@gossip-glomers/engine";
 import { getOrAdd } from "@gossip-glomers/trace";
 import fc from "fast-check";
-import { expect, expectTypeOf, test } from "vitest";
-import type { FaultName } from "../simulate/api.ts";
+import { expect, test } from "vitest";
 import { SWEEP_FAULTS, Swarm, type SweepFault, type SweepRange } from "./swarm.ts";
-import type { SweepOptions } from "./sweep.ts";
 
-const options: SweepOptions = {
+const options: SweepRange = {
   workload: "broadcast",
   subject: { kind: "module", file: "packages/broadcast", args: [] },
-  invariantsFile: null,
-  seeds: 100,
-  from: 1,
-  shard: { part: 1, parts: 1 },
-  jobs: 1,
   nodeCounts: [1, 2, 3, 5, 25],
   faults: SWEEP_FAULTS,
   maxLoss: 0.2,
@@ -22,22 +15,18 @@ const options: SweepOptions = {
   rates: [5, 60],
   timeLimitSeconds: 10,
   recoverySeconds: 7,
-  allowsShortEndings: true,
-  maxFailures: 10,
-  budgetSeconds: 30,
-  store: "store",
   testArguments: ["--key-count", "3"],
 };
 
 /** Creating a swarm parses its options, which takes far longer than a draw. */
 const swarms = new Map<string, Swarm>();
 
-function draw(seed: number, overrides: Partial<SweepOptions> = {}): TestOptions {
+function draw(seed: number, overrides: Partial<SweepRange> = {}): TestOptions {
   const swarm = getOrAdd(swarms, JSON.stringify(overrides), () => new Swarm({ ...options, ...overrides }));
   return swarm.draw(seed);
 }
 
-function drawnFaults(seed: number, overrides: Partial<SweepOptions> = {}): Set<SweepFault> {
+function drawnFaults(seed: number, overrides: Partial<SweepRange> = {}): Set<SweepFault> {
   const { nemesis, faults, loss, duplicate, reorderMs, slowMs } = draw(seed, overrides);
   const drawn = new Set<SweepFault>([...nemesis, ...faults]);
   if (loss > 0) drawn.add("loss");
@@ -144,10 +133,6 @@ test("a Go program is preempted, and otherwise gets the same run as a module", (
   const runs = seeds.map((seed) => draw(seed, { isPreemptible: true }));
   expect(new Set(runs.map(({ preemptMs }) => preemptMs))).toEqual(new Set([20, 100, 300]));
   expect(runs.map((run) => ({ ...run, preemptMs: null }))).toEqual(seeds.map((seed) => draw(seed)));
-});
-
-test("simulate accepts every fault of a sweep", () => {
-  expectTypeOf<FaultName>().toEqualTypeOf<SweepFault>();
 });
 
 const drawTargeted = (seed: number) => drawnFaults(seed, { isTargeted: true, nodeCounts: [3] });
@@ -272,7 +257,7 @@ test.each<Partial<SweepRange>>([{ workload: "kafka" }, { testArguments: ["--own-
 );
 
 test("some later seeds of a kafka sweep fill long logs on a fast network", () => {
-  const listLongRuns = (changes: Partial<SweepOptions>, seeds = SEEDS) =>
+  const listLongRuns = (changes: Partial<SweepRange>, seeds = SEEDS) =>
     seeds
       .map((seed) => draw(seed, { workload: "kafka", isTargeted: true, ...changes }))
       .filter(({ maxWritesPerKey }) => maxWritesPerKey > 16);

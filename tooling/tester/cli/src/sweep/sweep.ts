@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
-import type { ExitCode } from "../cli/exit-code.ts";
+import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
 import type { Program } from "../program/program.ts";
 import { offerVirtualTime } from "../program/virtual-time-advice.ts";
@@ -34,7 +34,7 @@ import {
   sweepProgressLine,
   sweepSummary,
   warningText,
-} from "./tally.ts";
+} from "./sweep-text.ts";
 
 /** One of several equal parts of the seeds. `part` counts from 1. */
 export interface Shard {
@@ -184,7 +184,7 @@ export async function runSweep(
   reportSweep(options.workload, examplesByCause, results, context);
   const offer = tally.failures > 0 ? await offerVirtualTime(options.subject, context) : null;
   if (offer !== null) output.print(`\n${offer}`);
-  return interruption.cause?.code ?? tally.code;
+  return interruption.cause?.code ?? exitCode[tally.worstStatus];
 }
 
 function listSeeds({ from, seeds, shard }: SweepOptions): readonly number[] {

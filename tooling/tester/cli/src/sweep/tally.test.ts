@@ -1,15 +1,14 @@
 import { expect, test } from "vitest";
 import { exitCode } from "../cli/exit-code.ts";
 import {
-  type SweepStatus,
   serviceText,
   shortEndingsText,
   stopText,
   sweepProgressLine,
   sweepSummary,
-  Tally,
   warningText,
-} from "./tally.ts";
+} from "./sweep-text.ts";
+import { type SweepStatus, Tally } from "./tally.ts";
 
 const HOUR = 3.6e12;
 
@@ -37,7 +36,8 @@ test.each([
   [["unknown", "invalid", "valid"], exitCode.invalid],
   [["crashed", "invalid", "valid"], exitCode.crashed],
 ] as const)("the statuses %j give the exit code of the worst, %i", (statuses, worst) => {
-  expect(createTally(...statuses.map((status) => [status, 0] as const)).code).toBe(worst);
+  const tally = createTally(...statuses.map((status) => [status, 0] as const));
+  expect(exitCode[tally.worstStatus]).toBe(worst);
 });
 
 test("unavailable runs are not counted as valid", () => {

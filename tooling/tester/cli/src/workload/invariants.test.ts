@@ -1,4 +1,5 @@
 import { echo, message } from "@gossip-glomers/protocol";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
 import type { Invariants, Server } from "../simulate/api.ts";
 import { simulate } from "../simulate/simulate.ts";
@@ -62,6 +63,7 @@ describe("invariants over messages", () => {
     const invariants = await loadInvariants("one-leader.fixture.ts", import.meta.dirname);
     expect(Object.keys(invariants ?? {})).toEqual(["at most one leader in a term"]);
     await expect(loadInvariants("absent.ts", import.meta.dirname)).rejects.toThrow("There is no file");
-    await expect(loadInvariants("../tail-buffer.ts", import.meta.dirname)).rejects.toThrow("default export");
+    const project = createProject({ "other.ts": "export const other = 1;\n" });
+    await expect(loadInvariants("other.ts", project)).rejects.toThrow("default export");
   });
 });

@@ -1,12 +1,5 @@
-/** The `-w` of commands that work on a stored run. */
-import { option, parseWorkloadReference, type Workload } from "@gossip-glomers/engine/data";
+import type { Workload } from "@gossip-glomers/engine/data";
 import { resolveWorkload } from "./resolve-workload.ts";
-
-export const storedRunWorkloadOption = option({
-  flags: "-w, --workload <file>",
-  parse: parseWorkloadReference,
-  description: "the workload file; required if the run used one",
-});
 
 /** A workload, and the value of `-w` that named it. */
 export interface NamedWorkload {

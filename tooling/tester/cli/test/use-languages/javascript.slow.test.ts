@@ -7,7 +7,7 @@ import { parseTrace } from "@gossip-glomers/trace";
 import { describe, expect, it } from "vitest";
 import { REAL_TIME_NOTE } from "../../src/program/virtual-time-advice.ts";
 import { ProgramRunner } from "../../src/serve/program-runner.ts";
-import { stopText } from "../../src/sweep/tally.ts";
+import { stopText } from "../../src/sweep/sweep-text.ts";
 import { createTestDirectory, glomers, type TempDirectory } from "../utils/glomers.ts";
 import { echoNode, REPLY, SHORT_ECHO, writeFiles } from "../utils/javascript-programs.ts";
 import { ANY_NUMBER, ANY_PHRASE, ANY_WORD, toPattern } from "../utils/wording.ts";

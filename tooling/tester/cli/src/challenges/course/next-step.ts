@@ -9,8 +9,9 @@ import {
   shellQuote,
   toSubjectArguments,
 } from "@gossip-glomers/engine";
-import { getCliName, getCliNameIn } from "../../cli/cli-name.ts";
+import { getCliName } from "../../cli/cli-name.ts";
 import type { Context } from "../../cli/context.ts";
+import { getCliNameIn } from "../../cli/detect-cli-name.ts";
 import type { TemplateName } from "../../new/template-names.ts";
 import { findRepository } from "../../program/files/project-files.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
