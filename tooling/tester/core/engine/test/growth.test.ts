@@ -62,6 +62,21 @@ function abortEveryCas(node: Node): void {
   });
 }
 
+/** Stores each write and then reports a failure. Clients cannot notice, because no other request finds a key. */
+function abortStoredWrites(node: Node): void {
+  function denyKey(): never {
+    throw RpcError.keyDoesNotExist("no such key");
+  }
+  node.serve(linKvWorkload, {
+    read: denyKey,
+    cas: denyKey,
+    async write({ key, value }) {
+      await node.rpc("lin-kv", linKvWorkload.write, { key, value });
+      throw RpcError.abort("busy");
+    },
+  });
+}
+
 function keepOneLog(node: Node): void {
   const log: [number, number][] = [];
   let committed: { [key: string]: number } = {};
@@ -95,6 +110,7 @@ test.for<[string, string, (node: Node) => void]>([
     (node) => countInService(node, { excess: 5 }),
   ],
   ["a request type that never succeeds", "-w lin-kv --node-count 1 --concurrency 10", abortEveryCas],
+  ["failed writes that were stored", "-w lin-kv --node-count 1 --concurrency 10", abortStoredWrites],
   [
     "one long log",
     "-w kafka --node-count 1 --key-count 1 --max-writes-per-key 10000 --assign-share 0.3",

@@ -32,11 +32,11 @@ import { containsError, fingerprintMessage } from "../evidence/message-body.ts";
 import { namesKey, printKey } from "../evidence/service-calls.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
+import { listOpenUpdates } from "./open-updates.ts";
 import {
   type Conflict,
   carriesUpdate,
   describeCall,
-  listRegisterCalls,
   type RegisterCall,
   summarizeCall,
 } from "./operations.ts";
@@ -177,18 +177,13 @@ function storesUpdate(request: SendEvent, { key, newValue }: RegisterCall): bool
 
 /** Whether the node was handling the same update for another client when it sent `message`. */
 function mayServeAnotherClient(run: Run, update: RegisterCall, message: SendEvent): boolean {
-  const journal = Journal.of(run);
-  const sentAt = journal.sendPosition(message);
-  return listRegisterCalls(run).some((other) => {
-    if (other === update || other.f === "read") return false;
-    const isSameUpdate = isSameDatum(other.key, update.key) && isSameDatum(other.newValue, update.newValue);
-    if (!isSameUpdate) return false;
-    const wasAnswered = other.reply !== undefined && journal.sendPosition(other.reply) <= sentAt;
-    const wasOpen = other.invokedAt < sentAt && !wasAnswered;
-    if (!wasOpen) return false;
+  const node = senderOf(message);
+  for (const other of listOpenUpdates(run, update, Journal.of(run).sendPosition(message))) {
+    if (other === update) continue;
     // This node may have received the other request directly from the client, or through a forwarding peer.
-    return other.request?.dest === senderOf(message) || other.findHandling()?.node === senderOf(message);
-  });
+    if (other.request?.dest === node || other.findHandling()?.node === node) return true;
+  }
+  return false;
 }
 
 /**

@@ -1,0 +1,64 @@
+/** Finds the updates that were in progress at a position in the trace, without searching the whole run. */
+import { type Identity, identityOf } from "@gossip-glomers/checkers";
+import { countBefore, getOrAdd, Journal, perRun, type Run, type TracePosition } from "@gossip-glomers/trace";
+import { listRegisterCalls, type RegisterCall } from "./operations.ts";
+
+interface AnsweredUpdate {
+  readonly call: RegisterCall;
+  readonly repliedAt: TracePosition;
+  /** The latest reply to this update or to an earlier one in its group. */
+  readonly latestReply: TracePosition;
+}
+
+/** The updates that write one value to one key, in invocation order. */
+interface UpdateGroup {
+  readonly answered: AnsweredUpdate[];
+  /** These stay open forever. They are listed apart, because each would make `latestReply` infinite. */
+  readonly unanswered: RegisterCall[];
+}
+
+const groupUpdates = perRun((run) => {
+  const journal = Journal.of(run);
+  const groups = new Map<Identity, UpdateGroup>();
+  for (const call of listRegisterCalls(run)) {
+    if (call.f === "read") continue;
+    const group = getOrAdd(
+      groups,
+      identifyUpdate(call),
+      (): UpdateGroup => ({ answered: [], unanswered: [] }),
+    );
+    if (call.reply === undefined) {
+      group.unanswered.push(call);
+      continue;
+    }
+    const repliedAt = journal.sendPosition(call.reply);
+    const latestReply = Math.max(repliedAt, group.answered.at(-1)?.latestReply ?? 0);
+    group.answered.push({ call, repliedAt, latestReply });
+  }
+  return groups;
+});
+
+function identifyUpdate({ key, newValue }: RegisterCall): Identity {
+  return identityOf([key, newValue]);
+}
+
+/**
+ * Yields the updates with the same key and new value as `update` that were invoked before `position`, and had
+ * no reply yet. They may include `update` itself.
+ */
+export function* listOpenUpdates(
+  run: Run,
+  update: RegisterCall,
+  position: TracePosition,
+): Iterable<RegisterCall> {
+  const { answered = [], unanswered = [] } = groupUpdates(run).get(identifyUpdate(update)) ?? {};
+  const invokedCount = countBefore(answered, ({ call }) => call.invokedAt, position);
+  const closedCount = countBefore(answered, ({ latestReply }) => latestReply, position + 1);
+  for (const { call, repliedAt } of answered.slice(closedCount, invokedCount)) {
+    if (repliedAt > position) yield call;
+  }
+  for (const call of unanswered) {
+    if (call.invokedAt >= position) return;
+    yield call;
+  }
+}
