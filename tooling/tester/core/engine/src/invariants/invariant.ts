@@ -1,4 +1,4 @@
-/** The types of invariants over messages. workbench/src/simulate/api.ts publishes the same ones to users. */
+/** The types of invariants over messages. cli/src/simulate/api.ts publishes the same ones to users. */
 import type { Json } from "@gossip-glomers/protocol";
 
 export interface ObservedMessage {
