@@ -17,6 +17,8 @@ const LAYERS = [
   "large-history",
   "watch",
   "shrink",
+  "explain",
+  "print",
   "debug",
   "sweep",
   "simulate",

@@ -9,7 +9,7 @@ import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { openBrowser } from "../cli/open-browser.ts";
-import { runAndStore } from "../run/run-and-store.ts";
+import { runAndStore } from "../explain/run-and-explain.ts";
 import { createBuiltInTest } from "../run/test.ts";
 import { PAGE_FILE, writePage } from "../store/write-page.ts";
 import { racyCounter, retryingBroadcast, sendOnceBroadcast } from "./demo-servers.ts";
@@ -62,7 +62,8 @@ async function runDemo({ output, interruption, directory, version }: Context): P
     const test = createBuiltInTest({ kind: "function", server }, options, seed);
     const config = { signal: interruption.signal, again: `${getCliName()} demo` };
     const storeConfig = { root: resolve(directory, options.store), version, isRepeatableByTest: false };
-    const { outcome, folder } = await runAndStore(test, config, storeConfig);
+    const { run, folder } = await runAndStore(test, config, storeConfig);
+    const { outcome } = run;
     if (outcome.kind === "crashed") throw new Error(`${title}: ${outcome.reason}`);
     const url = writePage(folder, outcome.judged);
     const page = join(folder, PAGE_FILE);

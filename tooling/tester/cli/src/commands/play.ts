@@ -55,7 +55,7 @@ export const play = defineCommand({
   },
 });
 
-/** The workbench's build lacks the page until `glomers` has been assembled. */
+/** The CLI's build lacks the page until `glomers` has been assembled. */
 function readPlaygroundPage(installDirectory: string): Buffer<ArrayBuffer> {
   const path = join(installDirectory, "playground.html.br");
   if (existsSync(path)) return readFileSync(path);

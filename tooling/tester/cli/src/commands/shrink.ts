@@ -4,13 +4,14 @@ import { resolve } from "node:path";
 import { OptionError, option, positiveNumber, selectWorkload, textOption } from "@gossip-glomers/engine";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
+import { runTest } from "../explain/run-and-explain.ts";
 import { admitRun } from "../large-history/admit-run.ts";
+import { shrinkAndReport } from "../print/shrink-and-report.ts";
 import { createProgram } from "../program/program.ts";
 import { announceFailure, SHRINKING } from "../run/progress.ts";
 import { chooseBudget, REAL_TIME_SECONDS } from "../shrink/budget.ts";
 import { reproduceFailure } from "../shrink/reproduce.ts";
 import { leadsWith } from "../shrink/same-failure.ts";
-import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { findStoredCase, loadStoredCase, readLeadingError } from "../shrink/stored-case.ts";
 import { findLatestRun } from "../store/find-runs.ts";
 import { loadInvariants } from "../workload/load-invariants.ts";
@@ -68,7 +69,9 @@ Exit codes:
     // In real time, the same seed can fail in different ways. Read the stored diagnosis, so that we can try
     // to reproduce that particular failure.
     const diagnosis = subject.kind === "bin" ? readLeadingError(folder, named) : null;
-    const found = await reproduceFailure(stored, diagnosis, interruption.signal);
+    const found = await reproduceFailure(stored, diagnosis, (test) =>
+      runTest(test, { signal: interruption.signal }),
+    );
     if (found === null) {
       if (interruption.cause !== null) return interruption.cause.code;
       output.print("The run does not fail, so there is nothing to shrink.");

@@ -27,6 +27,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
+import { runAndStore } from "../explain/run-and-explain.ts";
 import { announceProgram, toResultProgram } from "../program/describe-program.ts";
 import type { ChosenProgram } from "../program/find/choose-program.ts";
 import { nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
@@ -40,12 +41,9 @@ import { resultOptions, verboseOption } from "../result/options.ts";
 import { createEventLogger } from "../run/event-logger.ts";
 import { printRun } from "../run/print-run.ts";
 import { announceFailure, createProgressObserver, SEEKING_CAUSE, SHRINKING } from "../run/progress.ts";
-import { runAndStore } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { saveCode } from "../run/save-code.ts";
 import { searchProgress } from "../run/search-progress.ts";
 import { isPreemptible, type Test } from "../run/test.ts";
-import { shrinkForReport } from "../shrink/shrink-for-report.ts";
 import { prepareStore } from "../store/prepare-store.ts";
 import { warnOfLargeStore } from "../store/size.ts";
 import { watchAndTest } from "../watch/watch.ts";
@@ -181,6 +179,11 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   const { subject, options, seed } = test;
   const root = resolve(directory, options.store);
   const argv = withoutOptions(context.argv, [verboseOption]);
+  const showsScreen = !verbose && context.results?.isJson !== true;
+  function announceShrinking(found: CompletedRun): void {
+    // A pipe already has its line of progress.
+    if (output.interactive) announceFailure(found.outcome, SHRINKING, output);
+  }
   const config = {
     signal: interruption.signal,
     again: buildRepeatCommand(argv, context.programArgs, seed, getCliName()),
@@ -198,28 +201,22 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
       interruption.releaseSignals();
       return searchProgress(output);
     },
-    onJudged(judged: CompletedRun) {
+    onVerdict(judged: CompletedRun) {
       // From here on, Ctrl-C stops only the reruns, so that the verdict is still stored and reported.
       interruption.reclaimSignals();
       if (subject.kind !== "bin") announceFailure(judged.outcome, SEEKING_CAUSE, output);
     },
+    smallRun: showsScreen ? { version, onStart: announceShrinking } : undefined,
   };
   const storeConfig = { root, version, onCreated: watch?.claimRun };
-  const run = await runAndStore(test, config, storeConfig).finally(() => interruption.reclaimSignals());
-  await saveCode(run, run.folder, interruption.signal);
-  function onStart(): void {
-    // A pipe already has its line of progress.
-    if (output.interactive) announceFailure(run.outcome, SHRINKING, output);
-  }
-  const surroundings = { signal: interruption.signal, version, onStart };
-  const showsScreen = !verbose && context.results?.isJson !== true;
-  const shrunk = showsScreen ? await shrinkForReport(run, run.folder, surroundings) : null;
+  const running = runAndStore(test, config, storeConfig);
+  const { run, folder, shrunk } = await running.finally(() => interruption.reclaimSignals());
   output.status(null);
   const isBrief = !verbose && (run.outcome.kind === "crashed" || hasBriefReport(run.outcome.judged));
   const timeNote = await chooseTimeNote(run, isBrief, context);
-  printRun(run, run.folder, context, { isBrief, timeNote, shrunk });
+  printRun(run, folder, context, { isBrief, timeNote, shrunk });
   const name = `${run.options.workload}, seed ${run.seed}`;
-  context.results?.add(() => describeTest(name, run, run.folder, directory));
+  context.results?.add(() => describeTest(name, run, folder, directory));
   const note = warnOfLargeStore(root, options.store);
   if (note !== null) output.printError(note);
   return run.outcome;

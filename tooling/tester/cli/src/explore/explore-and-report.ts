@@ -12,17 +12,18 @@ import {
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
+import { explainFailure } from "../explain/explain-failure.ts";
+import { runTest } from "../explain/run-and-explain.ts";
+import { shrinkAndReport } from "../print/shrink-and-report.ts";
 import type { Program } from "../program/program.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { exploreInWorker } from "../run/run-on-worker.ts";
-import { defersSourceLines, loadFallbackIfNeeded, runTest } from "../run/run-test.ts";
-import { saveCode } from "../run/save-code.ts";
+import { defersSourceLines, loadFallbackIfNeeded } from "../run/run-test.ts";
 import { isPreemptible, withSubjectDefaults } from "../run/test.ts";
 import type { ExploreProgress, ExploreResult } from "../run/worker-jobs.ts";
 import { chooseBudget } from "../shrink/budget.ts";
 import { getScript } from "../shrink/changes.ts";
-import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { noteIgnoredArguments } from "../sweep/shared-options.ts";
 import { adviseLateStart } from "./late-start.ts";
 import { replayAsScript } from "./replay-as-script.ts";
@@ -68,7 +69,7 @@ export async function exploreAndReport(
   const elapsedSeconds = (): number => (performance.now() - start) / 1000;
 
   // Run the default message order first, and stop early if exploring is pointless. If this run is too short
-  // for a verdict, every other order will be too. If the guest crashes, every further run may use up its
+  // for a verdict, every other order will be too. If the program crashes, every further run may use up its
   // whole time limit.
   const baseline = await runTest(scenario, { signal });
   const hasCrashed = baseline.outcome.kind === "crashed";
@@ -89,16 +90,16 @@ export async function exploreAndReport(
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
   // Reuse the baseline's subject, because that run may have switched to the subject's `fallback`.
-  let guest = baseline.subject.kind === "module" ? baseline.subject : subject;
+  let explored = baseline.subject.kind === "module" ? baseline.subject : subject;
   function explore() {
-    const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(guest) };
-    return exploreInWorker(guest, config, limits, showProgress);
+    const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(explored) };
+    return exploreInWorker(explored, config, limits, showProgress);
   }
   let result = await explore();
   // Another order may be the first to make an unsupported call.
-  const fallback = result.failure && (await loadFallbackIfNeeded(guest, result.failure.outcome));
+  const fallback = result.failure && (await loadFallbackIfNeeded(explored, result.failure.outcome));
   if (fallback !== null) {
-    guest = fallback;
+    explored = fallback;
     result = await explore();
   }
   output.status(null);
@@ -107,13 +108,16 @@ export async function exploreAndReport(
     if (!result.hasFiredFaults) printRun(baseline, storeRun(baseline, storage), context);
     return interruption.cause?.code ?? (result.hasFiredFaults ? exitCode.valid : exitCode.unknown);
   }
-  const failure = { ...scenario, subject: guest, again, ...result.failure };
+  const failure = { ...scenario, subject: explored, again, isExplored: true, ...result.failure };
 
   const isWorthShrinking = failure.outcome.kind !== "crashed";
   const scriptedFailure = isWorthShrinking ? await replayAsScript(failure, signal) : null;
   if (scriptedFailure === null) {
-    const folder = storeRun(failure, { ...storage, isRepeatableByTest: false });
-    await saveCode(failure, folder, signal);
+    const { folder } = await explainFailure(failure, {
+      signal,
+      isVerdictFinal: true,
+      store: (run) => ({ folder: storeRun(run, { ...storage, isRepeatableByTest: false }) }),
+    });
     printRun(failure, folder, context);
     return interruption.cause?.code ?? exitCodeForOutcome(failure.outcome);
   }

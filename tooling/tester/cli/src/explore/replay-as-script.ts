@@ -1,6 +1,7 @@
 import { runOfEvents } from "@gossip-glomers/trace";
+import { runTest } from "../explain/run-and-explain.ts";
 import { failureCause } from "../run/cause.ts";
-import { type CompletedRun, runTest } from "../run/run-test.ts";
+import type { CompletedRun } from "../run/run-test.ts";
 import { vary } from "../run/test.ts";
 import { withScript } from "../shrink/changes.ts";
 import { extractMessageFaults, extractScript } from "../shrink/extract-script.ts";

@@ -27,7 +27,7 @@ type TryVariant = (options: TestOptions) => Promise<Trial>;
 /** Runs the experiments, and adds their results to the run's first finding and to its stored files. */
 export async function withExperiments(run: CompletedRun, signal: AbortSignal): Promise<CompletedRun> {
   const { subject, options, outcome } = run;
-  if (subject.kind === "bin" || outcome.kind === "crashed") return run;
+  if (subject.kind === "bin" || outcome.kind === "crashed" || run.isExplored === true) return run;
   const { judged } = outcome;
   if (judged.valid !== false) return run;
   const faults = listFaultNames(options);

@@ -1,7 +1,9 @@
 /** The caveats of a run whose server fell back to Node's real modules. */
 import { getStatus, hasFailed } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
-import { type CompletedRun, REAL_TIME_ADVICE } from "./run-test.ts";
+import type { CompletedRun } from "./run-test.ts";
+
+export const REAL_TIME_ADVICE = "To test in real time, run glomers test with --bin.";
 
 /** The kind under which results list a caveat. */
 export const REAL_MODULES_KIND = "real-modules";

@@ -11,16 +11,8 @@ import type { SavedFile, TraceEvent } from "@gossip-glomers/trace";
 import { createRunStore, type RunStore } from "@gossip-glomers/trace/store";
 import { toCaveatFile } from "../store/caveat-file.ts";
 import { prepareStore } from "../store/prepare-store.ts";
-import { withExperiments } from "./experiments.ts";
 import { warnOfRealModules } from "./real-modules.ts";
-import {
-  type CompletedRun,
-  defersSourceLines,
-  excuseRealIo,
-  type RunControls,
-  runForVerdict,
-  withSourceLines,
-} from "./run-test.ts";
+import { type CompletedRun, type RunControls, runForVerdict } from "./run-test.ts";
 import { type Test, type TestCase, withSubjectDefaults } from "./test.ts";
 
 export interface StoreConfig {
@@ -32,13 +24,6 @@ export interface StoreConfig {
   readonly isRepeatableByTest?: boolean;
   /** Receives the run's folder as soon as it exists. */
   readonly onCreated?: ((folder: string) => void) | undefined;
-}
-
-interface RunAndStoreConfig extends RunControls {
-  readonly signal: AbortSignal;
-  readonly again: string;
-  /** Receives the run once it has its verdict, before the reruns that explain it. */
-  readonly onJudged?: (run: CompletedRun) => void;
 }
 
 export interface StoredRun extends CompletedRun {
@@ -55,25 +40,6 @@ export interface UnsavedRun {
    * still finishes writing it.
    */
   close(): void;
-}
-
-export async function runAndStore(
-  test: Test,
-  { onJudged, ...config }: RunAndStoreConfig,
-  storeConfig: StoreConfig,
-): Promise<StoredRun> {
-  const controls = { ...config, omitsSourceLines: defersSourceLines(test.subject) };
-  const unsaved = await runIntoStore(test, controls, storeConfig);
-  try {
-    const judged = await excuseRealIo(unsaved.run, config);
-    onJudged?.(judged);
-    // The hook is for the check that decides the verdict, and not for that of a rerun.
-    const { beforeJudging: _beforeJudging, ...rerunControls } = config;
-    const run = await withExperiments(await withSourceLines(judged, rerunControls), config.signal);
-    return { ...run, folder: unsaved.save(run) };
-  } finally {
-    unsaved.close();
-  }
 }
 
 /**

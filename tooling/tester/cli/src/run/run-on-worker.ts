@@ -1,5 +1,5 @@
 /**
- * Runs guest jobs (run, screen and explore). A worker simulates, and this thread judges the events that it
+ * Runs jobs in virtual time (run, screen and explore). A worker simulates, and this thread judges the events that it
  * sends.
  */
 import { judgeRecording } from "@gossip-glomers/engine";
@@ -23,8 +23,8 @@ import type {
  */
 export type WorkerRunConfig = Omit<BaseRunConfig, "ready" | "scheduler">;
 
-export async function runOnWorker(guest: ResolvedModule, config: WorkerRunConfig): Promise<Execution> {
-  const { run } = await perform(guest, createRunJob("run", guest, config), config);
+export async function runOnWorker(subject: ResolvedModule, config: WorkerRunConfig): Promise<Execution> {
+  const { run } = await perform(subject, createRunJob("run", subject, config), config);
   if (run === null) throw new Error("runOnWorker: the worker has sent no run");
   return run;
 }
@@ -34,10 +34,10 @@ export async function runOnWorker(guest: ResolvedModule, config: WorkerRunConfig
  * most runs of a sweep pass.
  */
 export async function screenInWorker(
-  guest: ResolvedModule,
+  subject: ResolvedModule,
   config: WorkerRunConfig,
 ): Promise<Execution | PassedRun> {
-  const { run, passed } = await perform(guest, createRunJob("screen", guest, config), config);
+  const { run, passed } = await perform(subject, createRunJob("screen", subject, config), config);
   const result = passed ?? run;
   if (result === null) throw new Error("screenInWorker: the worker has sent no run");
   return result;
@@ -45,7 +45,7 @@ export async function screenInWorker(
 
 /** The whole search runs in one worker, because it steers each run from inside the simulator. */
 export async function exploreInWorker(
-  guest: ResolvedModule,
+  subject: ResolvedModule,
   config: WorkerRunConfig,
   limits: ExploreLimits,
   onProgress: (progress: ExploreProgress) => void,
@@ -56,10 +56,10 @@ export async function exploreInWorker(
     options: config.options,
     seed: config.seed,
     limits,
-    mayShareState: guest.runtime.mayShareState,
+    mayShareState: subject.runtime.mayShareState,
     omitsSourceLines: config.omitsSourceLines === true,
   };
-  const { run, exploration } = await perform(guest, job, config, (progress) => {
+  const { run, exploration } = await perform(subject, job, config, (progress) => {
     latest = progress;
     onProgress(progress);
   });

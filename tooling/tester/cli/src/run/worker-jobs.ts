@@ -1,4 +1,4 @@
-/** The jobs that commands give to a guest worker. Everything here survives `structuredClone`. */
+/** The jobs that commands give to a simulation worker. Everything here survives `structuredClone`. */
 import type { ReportedMetrics, RunConfig } from "@gossip-glomers/engine";
 import type { RecordingRequest } from "@gossip-glomers/host/node";
 import type { Progress } from "@gossip-glomers/simulator";

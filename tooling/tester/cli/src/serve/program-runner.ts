@@ -12,11 +12,11 @@ import { printTrace } from "@gossip-glomers/engine/stored";
 import { buildPageData } from "@gossip-glomers/report";
 import { createStoppedRun, evaluateLimits, type RunResponse } from "@gossip-glomers/report/play";
 import { getCliName } from "../cli/cli-name.ts";
+import { runTest } from "../explain/run-and-explain.ts";
 import { InputWatcher } from "../program/inputs/input-watcher.ts";
 import { findInputScope } from "../program/inputs/scope.ts";
 import { createProgram, type Program } from "../program/program.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
-import { runTest } from "../run/run-test.ts";
 import { createBuiltInTest } from "../run/test.ts";
 
 export interface RunRequest {

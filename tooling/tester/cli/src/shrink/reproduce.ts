@@ -1,6 +1,6 @@
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { failureCause } from "../run/cause.ts";
-import { type CompletedRun, runTest } from "../run/run-test.ts";
+import type { CompletedRun } from "../run/run-test.ts";
 import type { Test } from "../run/test.ts";
 import { leadsWith } from "./same-failure.ts";
 
@@ -16,14 +16,14 @@ const REAL_TIME_RUNS_PER_ROUND = 8;
 export async function reproduceFailure(
   stored: Test,
   diagnosis: Finding | null,
-  signal: AbortSignal,
+  runTest: (test: Test) => Promise<CompletedRun>,
 ): Promise<CompletedRun | null> {
   const isRealTime = stored.subject.kind === "bin";
   const rounds = isRealTime ? REAL_TIME_ROUNDS : 1;
   const runsPerRound = isRealTime ? REAL_TIME_RUNS_PER_ROUND : 1;
   let otherFailure: CompletedRun | null = null;
   for (let round = 0; round < rounds; round += 1) {
-    const runs = await Promise.all(Array.from({ length: runsPerRound }, () => runTest(stored, { signal })));
+    const runs = await Promise.all(Array.from({ length: runsPerRound }, () => runTest(stored)));
     for (const run of runs.filter(({ outcome }) => failureCause(outcome) !== null)) {
       if (diagnosis === null || run.outcome.kind === "crashed" || leadsWith(run.outcome, diagnosis))
         return run;

@@ -6,19 +6,11 @@
  * The budget counts work rather than time, so a seed gives the same report on all but very slow machines.
  */
 
-import { renameSync, rmSync } from "node:fs";
-import { join } from "node:path";
 import { expandToWholeRun, involvesFault, isUnexplained, type StoryView } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
-import type { ShrunkRun } from "@gossip-glomers/report/terminal";
-import { withExperiments } from "../run/experiments.ts";
 import { listFaultNames, withoutFaults } from "../run/fault-options.ts";
-import { storeRun } from "../run/run-and-store.ts";
-import { type CompletedRun, runForVerdict, withSourceLines } from "../run/run-test.ts";
-import { saveCode } from "../run/save-code.ts";
+import { type CompletedRun, runForVerdict } from "../run/run-test.ts";
 import { vary } from "../run/test.ts";
-import { readCodeFile } from "../store/code-file.ts";
-import { SHRUNK_FOLDER } from "../store/write-page.ts";
 import { getScript } from "./changes.ts";
 import { getRun } from "./extract-script.ts";
 import { findLeadingError, showsSameFailure } from "./same-failure.ts";
@@ -29,47 +21,24 @@ import { Trials } from "./trials.ts";
 /** Simulating this many events takes a few seconds. The time limit is a backstop for much slower machines. */
 const BUDGET = { events: 100_000, ms: 30_000 };
 
-interface Surroundings {
-  readonly signal: AbortSignal;
-  readonly version: string;
+export interface ShrinkProgress {
   /** Called only if shrinking is needed. */
-  readonly onStart: () => void;
+  readonly onStart: (found: CompletedRun) => void;
   /** Called after each trial. The search may finish before it has used the whole budget. */
   readonly onBudgetUsed?: (fraction: number) => void;
 }
 
-/**
- * Shrinks the run, and stores the result inside the original run's folder so that `store/latest` does not
- * change. Returns null if shrinking is unnecessary or finds no smaller run.
- */
+/** Returns null if shrinking is unnecessary or finds no smaller run. */
 export async function shrinkForReport(
   found: CompletedRun,
-  folder: string,
-  surroundings: Surroundings,
-): Promise<ShrunkRun | null> {
-  const { signal, version, onStart } = surroundings;
-  if (found.subject.kind === "bin" || signal.aborted || !needsSmallRun(found)) return null;
-  onStart();
-  const small = await shrinkAndExplain(found, surroundings);
-  if (small?.outcome.kind !== "judged" || signal.aborted) return null;
-
-  const shrunkFolder = join(folder, SHRUNK_FOLDER);
-  const root = `${shrunkFolder}.new`;
-  renameSync(storeRun(small, { root, version }), shrunkFolder);
-  rmSync(root, { recursive: true });
-  await saveCode(small, shrunkFolder, signal);
-  return { judged: small.outcome.judged, code: readCodeFile(shrunkFolder) };
-}
-
-async function shrinkAndExplain(
-  found: CompletedRun,
-  surroundings: Surroundings,
+  progress: ShrinkProgress,
+  signal: AbortSignal,
 ): Promise<CompletedRun | null> {
-  const { signal } = surroundings;
+  if (found.subject.kind === "bin" || signal.aborted || !needsSmallRun(found)) return null;
+  progress.onStart(found);
   const faultless = await repeatWithoutFaults(found, signal);
-  const mayShrink = faultless !== null || lacksCause(found);
-  const small = (mayShrink ? await findSmallRun(faultless ?? found, surroundings) : null) ?? faultless;
-  return small && withExperiments(await withSourceLines(small, { signal }), signal);
+  if (faultless === null && !lacksCause(found)) return null;
+  return (await findSmallRun(faultless ?? found, progress, signal)) ?? faultless;
 }
 
 /**
@@ -86,7 +55,8 @@ async function repeatWithoutFaults(found: CompletedRun, signal: AbortSignal): Pr
 
 async function findSmallRun(
   found: CompletedRun,
-  { signal, onBudgetUsed }: Surroundings,
+  { onBudgetUsed }: ShrinkProgress,
+  signal: AbortSignal,
 ): Promise<CompletedRun | null> {
   function judgeTrial(outcome: RunOutcome): boolean {
     onBudgetUsed?.(trials.budgetUsed);

@@ -22,7 +22,7 @@ import { failureCause } from "../run/cause.ts";
 import { isExcused } from "../run/real-modules.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { saveCode, saveSendingFiles } from "../run/save-code.ts";
+import { saveSendingFiles } from "../run/save-code.ts";
 import { readCodeFile } from "../store/code-file.ts";
 import { WORKLOAD_PLACEHOLDER } from "./plan.ts";
 
@@ -35,11 +35,9 @@ interface Notes {
   readonly closing?: string;
 }
 
-export async function createSimulationError(result: CompletedRun, notes: Notes = {}): Promise<Error> {
-  const folder = tryToStore(result);
-  if (folder !== null) await saveCode(result, folder, new AbortController().signal);
+export function createSimulationError(result: CompletedRun, folder: string | null, notes: Notes): Error {
   const code = folder !== null && result.subject.kind === "module" ? readCodeFile(folder) : null;
-  const [headline, ...evidence] = explainFailure(result, code);
+  const [headline, ...evidence] = renderFailure(result, code);
   const paragraphs = [headline, notes.lead, ...evidence, notes.closing, describeSeed(result, folder)];
   const text = paragraphs.filter((paragraph) => paragraph !== undefined && paragraph !== "").join("\n\n");
   const error = new Error(escapeWorkflowCommands(escapeControls(text)));
@@ -64,7 +62,7 @@ export function appendSeed(error: unknown, result: CompletedRun): unknown {
   return error;
 }
 
-function explainFailure({ outcome }: CompletedRun, code: RunCode | null): readonly string[] {
+function renderFailure({ outcome }: CompletedRun, code: RunCode | null): readonly string[] {
   const style = createStyle(false);
   if (outcome.kind === "crashed") {
     const listing = code === null ? [] : renderSetupCode(code, runOfEvents(outcome.events), style);
@@ -91,7 +89,7 @@ function explainFailure({ outcome }: CompletedRun, code: RunCode | null): readon
 }
 
 /** Returns the run's folder, or null. A failure to store the run must not hide the failure of the test. */
-function tryToStore(result: CompletedRun): string | null {
+export function tryToStore(result: CompletedRun): string | null {
   try {
     const root = mkdtempSync(join(tmpdir(), "glomers-"));
     const folder = storeRun(result, { root, version: manifest.version });

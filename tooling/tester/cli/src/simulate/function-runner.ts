@@ -4,9 +4,10 @@ import { inspect } from "node:util";
 import { hasOperations } from "@gossip-glomers/engine";
 import { getUserDirectory } from "@gossip-glomers/host/node";
 import { isRpcError } from "@gossip-glomers/protocol";
-import { runForVerdict, withSourceLines } from "../run/run-test.ts";
+import { explainFailure } from "../explain/explain-failure.ts";
+import { runForVerdict } from "../run/run-test.ts";
 import type { Server } from "./api.ts";
-import { createSimulationError } from "./failure.ts";
+import { createSimulationError, tryToStore } from "./failure.ts";
 import { findLeak, type Leak } from "./find-leak.ts";
 import type { Runner } from "./runner.ts";
 
@@ -36,9 +37,9 @@ export function createFunctionRunner(server: Server): Runner {
     },
     async explain(run) {
       const [uncaughtError] = uncaughtErrors;
-      const { result, leak = latestLeak } = await findLeak(sourceRoot, () => withSourceLines(run, {}));
+      const { result, leak = latestLeak } = await findLeak(sourceRoot, () => explainFailure(run));
       const notes = leak === undefined ? { closing: GENERAL_ADVICE } : { lead: describeLeak(leak) };
-      const error = await createSimulationError(result, notes);
+      const error = createSimulationError(result.run, tryToStore(result.run), notes);
       if (uncaughtError !== undefined) error.cause = uncaughtError;
       return error;
     },

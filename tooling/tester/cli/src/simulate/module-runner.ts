@@ -10,14 +10,14 @@ import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 import { serveWorkload } from "@gossip-glomers/engine";
 import { getUserDirectory } from "@gossip-glomers/host/node";
+import { explainFailure } from "../explain/explain-failure.ts";
 import { displayPath } from "../files.ts";
 import { createProjectCopier } from "../program/program.ts";
 import { resolveSubject } from "../program/resolve-subject.ts";
-import { withExperiments } from "../run/experiments.ts";
 import { warnOfRealModules } from "../run/real-modules.ts";
-import { type CompletedRun, excuseRealIo, runForVerdict, withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, runForVerdict } from "../run/run-test.ts";
 import { Semaphore } from "../run/semaphore.ts";
-import { createSimulationError } from "./failure.ts";
+import { createSimulationError, tryToStore } from "./failure.ts";
 import type { Plan } from "./plan.ts";
 import type { Runner } from "./runner.ts";
 
@@ -60,10 +60,10 @@ export async function createModuleRunner(plan: Plan): Promise<Runner> {
   };
 }
 
-async function explainRun(run: CompletedRun): Promise<Error> {
-  const located = await withSourceLines(await excuseRealIo(run, {}), {});
-  const explained = await withExperiments(located, new AbortController().signal);
-  return createSimulationError(explained, { lead: warnOfRealModules(run) ?? "" });
+async function explainRun(found: CompletedRun): Promise<Error> {
+  const store = (run: CompletedRun) => ({ folder: tryToStore(run) });
+  const { run, folder } = await explainFailure(found, { store });
+  return createSimulationError(run, folder, { lead: warnOfRealModules(found) ?? "" });
 }
 
 async function withWorker<Result>(work: () => Promise<Result>): Promise<Result> {

@@ -3,7 +3,7 @@
 import { getTraits } from "@gossip-glomers/diagnostics";
 import { getStatus, type RunOutcome, readReportedMetrics, type Workload } from "@gossip-glomers/engine";
 import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
-import { type CompletedRun, excuseRealIo } from "../run/run-test.ts";
+import type { CompletedRun } from "../run/run-test.ts";
 import { measureService } from "../run/service.ts";
 import type { PassedRun } from "../run/worker-jobs.ts";
 import { measureLongestPause } from "./short-endings.ts";
@@ -94,14 +94,15 @@ export class SweepResults {
    * pass nor fail. But if no run was valid or failed differently, the node probably never works, and each
    * run counts with its own verdict.
    *
+   * @param explain - may withdraw a run's verdict. Passed in, because the worker thread loads this file too.
    * @returns null if the runs stay unavailable. Otherwise, one of them and the seeds of the other invalid ones.
    */
   async settleUnavailableRuns(
-    signal: AbortSignal,
+    explain: (run: CompletedRun) => Promise<{ readonly run: CompletedRun }>,
   ): Promise<{ readonly first: CompletedRun; readonly otherSeeds: readonly number[] } | null> {
     const areExcused = this.tally.count("valid") > 0 || this.tally.failures > 0;
     if (areExcused || this.#firstUnavailable === null) return null;
-    const first = await excuseRealIo(this.#firstUnavailable, { signal });
+    const { run: first } = await explain(this.#firstUnavailable);
     this.tally.countUnavailableAs(getStatus(first.outcome), this.#invalidSeeds.length);
     this.tally.countUnavailableAs("unknown");
     return { first, otherSeeds: this.#invalidSeeds.slice(1) };

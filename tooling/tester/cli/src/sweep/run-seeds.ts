@@ -3,19 +3,13 @@ import { availableParallelism } from "node:os";
 import { buildTestCommand, getStatus, type TestOptions } from "@gossip-glomers/engine";
 import { SpooledLogs } from "@gossip-glomers/trace/store";
 import { getCliName } from "../cli/cli-name.ts";
+import { explainFailure } from "../explain/explain-failure.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
 import type { ResolvedModule } from "../program/runtimes/runtime.ts";
 import { sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import { screenInWorker } from "../run/run-on-worker.ts";
-import {
-  type CompletedRun,
-  excuseRealIo,
-  hasCostlyLines,
-  loadFallbackIfNeeded,
-  runForVerdict,
-  withSourceLines,
-} from "../run/run-test.ts";
+import { type CompletedRun, hasCostlyLines, loadFallbackIfNeeded, runForVerdict } from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
 import type { PassedRun } from "../run/worker-jobs.ts";
 import { delayOptimization } from "./delay-optimization.ts";
@@ -97,22 +91,22 @@ export async function runSeeds(
   const unreported = new Map<number, CompletedRun>();
 
   async function screenAs(
-    guest: ResolvedModule,
+    program: ResolvedModule,
     { options, seed }: TestCase,
     cancellation: AbortSignal,
   ): Promise<RunResult> {
-    const omitsSourceLines = hasCostlyLines(guest);
+    const omitsSourceLines = hasCostlyLines(program);
     const again = buildTestCommand(options, seed, getCliName());
-    const test = withSubjectDefaults({ ...code, subject: guest, options, seed });
+    const test = withSubjectDefaults({ ...code, subject: program, options, seed });
     const controls = { again, omitsSourceLines, signal: AbortSignal.any([signal, cancellation]) };
     const longLogs = new SpooledLogs();
     const writeLogFile = longLogs.append.bind(longLogs);
-    const result = await screenInWorker(guest, { ...test, ...controls, writeLogFile });
+    const result = await screenInWorker(program, { ...test, ...controls, writeLogFile });
     if (!("outcome" in result)) {
       longLogs.discard();
       return { options, seed, ...result, again };
     }
-    const fallback = await loadFallbackIfNeeded(guest, result.outcome);
+    const fallback = await loadFallbackIfNeeded(program, result.outcome);
     if (fallback !== null) {
       longLogs.discard();
       return screenAs(fallback, { options, seed }, cancellation);
@@ -122,9 +116,11 @@ export async function runSeeds(
     const isNotable = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
     const mayBeReported = isNotable && options.hasShortEnding !== true;
     if (!mayBeReported) return run;
-    const judged = await excuseRealIo(run, controls);
-    if (!controls.signal.aborted && asFailure(judged) !== null) unreported.set(seed, judged);
-    return withSourceLines(judged, controls);
+    function onVerdict(judged: CompletedRun): void {
+      if (!controls.signal.aborted && asFailure(judged) !== null) unreported.set(seed, judged);
+    }
+    const explanation = await explainFailure(run, { signal: controls.signal, onVerdict });
+    return explanation.run;
   }
   const endings = new ShortEndings(code.workload);
   function planSeed(seed: number): PlannedSeed {

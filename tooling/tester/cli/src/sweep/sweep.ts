@@ -3,20 +3,21 @@
 import { resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { explainFailure } from "../explain/explain-failure.ts";
 import { displayPath } from "../files.ts";
+import { shrinkAndReport } from "../print/shrink-and-report.ts";
 import type { Program } from "../program/program.ts";
 import { offerVirtualTime } from "../program/virtual-time-advice.ts";
 import { failureCause, nameFailure } from "../run/cause.ts";
 import { throttleProgress } from "../run/progress.ts";
 import { isExcused, warnOfRealModules } from "../run/real-modules.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
-import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
+import type { CompletedRun } from "../run/run-test.ts";
 import { isDead, measureService } from "../run/service.ts";
 import { isPreemptible } from "../run/test.ts";
 import { chooseBudget } from "../shrink/budget.ts";
 import { getRun } from "../shrink/extract-script.ts";
 import { describeFailure, writeFailureRecord } from "../shrink/failure-record.ts";
-import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { loadInvariants } from "../workload/load-invariants.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { NetworkSurvival } from "./network-survival.ts";
@@ -155,10 +156,11 @@ export async function runSweep(
   for (const run of unreported) if (tally.failures < options.maxFailures) record(run);
 
   output.status(null);
-  const unavailable = await results.settleUnavailableRuns(interruption.signal);
+  const unavailable = await results.settleUnavailableRuns((run) =>
+    explainFailure(run, { signal: interruption.signal }),
+  );
   if (unavailable !== null) {
-    const { otherSeeds } = unavailable;
-    const first = await withSourceLines(unavailable.first, { signal: interruption.signal });
+    const { first, otherSeeds } = unavailable;
     const folder = storeRun(first, storage);
     if (failureCause(first.outcome, false) !== null)
       writeFailureRecord(folder, { ...describeFailure(first), seed: first.seed, unstoredSeeds: otherSeeds });

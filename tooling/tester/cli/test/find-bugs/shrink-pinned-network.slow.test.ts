@@ -3,9 +3,10 @@ import { parseTestArguments, type TestOptions, toTestArguments } from "@gossip-g
 import { involvesClient, listFaults, type Run } from "@gossip-glomers/trace";
 import fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
+import { runTest } from "../../src/explain/run-and-explain.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import type { TestSubject } from "../../src/program/resolved-subject.ts";
-import { type CompletedRun, runForVerdict, runTest } from "../../src/run/run-test.ts";
+import { type CompletedRun, runForVerdict } from "../../src/run/run-test.ts";
 import { createBuiltInTest, vary } from "../../src/run/test.ts";
 import { getScript, withScript } from "../../src/shrink/changes.ts";
 import { extractScript, getRun } from "../../src/shrink/extract-script.ts";

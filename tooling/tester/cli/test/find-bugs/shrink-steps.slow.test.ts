@@ -5,8 +5,8 @@
 import { formatScript, parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
 import { involvesClient, type Run } from "@gossip-glomers/trace";
 import { expect, test, vi } from "vitest";
+import { runTest } from "../../src/explain/run-and-explain.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { runTest } from "../../src/run/run-test.ts";
 import { createBuiltInTest } from "../../src/run/test.ts";
 import { countLines, getScript, withScript } from "../../src/shrink/changes.ts";
 import { listOperationRemovals, listWitnessEdits } from "../../src/shrink/edits.ts";

@@ -7,11 +7,11 @@ import { readTitle } from "@gossip-glomers/report/html";
 import { describeShrunkRun } from "@gossip-glomers/report/terminal";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { afterAll, expect, test, vi } from "vitest";
+import { explainFailure } from "../../src/explain/explain-failure.ts";
+import { runTest } from "../../src/explain/run-and-explain.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import { SHRINKING } from "../../src/run/progress.ts";
-import { runTest } from "../../src/run/run-test.ts";
 import { createBuiltInTest } from "../../src/run/test.ts";
-import { shrinkForReport } from "../../src/shrink/shrink-for-report.ts";
 import { Trials } from "../../src/shrink/trials.ts";
 import { COUNTER, PROGRAM } from "../utils/automatic-shrinking.ts";
 import {
@@ -91,16 +91,19 @@ test("an interruption, such as a save under --watch, ends the shrinking and stor
   const empty = createTempDirectory();
   const controller = new AbortController();
   const repeat = vi.spyOn(Trials.prototype, "repeat");
-  const onStart = () => void setImmediate(() => controller.abort());
-  expect(
-    await shrinkForReport(found, empty.path, {
-      signal: controller.signal,
-      version: "0",
-      onStart,
-    }),
-  ).toBeNull();
+  let filesAtStart: readonly string[] = [];
+  function onStart(): void {
+    filesAtStart = readdirSync(empty.path);
+    setImmediate(() => controller.abort());
+  }
+  const { shrunk } = await explainFailure(found, {
+    signal: controller.signal,
+    store: () => ({ folder: empty.path }),
+    smallRun: { version: "0", onStart },
+  });
+  expect(shrunk).toBeNull();
   expect(controller.signal.aborted).toBe(true);
   expect(repeat).toHaveBeenCalledOnce();
-  expect(readdirSync(empty.path)).toEqual([]);
+  expect(readdirSync(empty.path)).toEqual(filesAtStart);
   empty.remove();
 });

@@ -17,9 +17,9 @@ import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { isUnanswered, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { runTest } from "../../src/explain/run-and-explain.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import type { TestSubject } from "../../src/program/resolved-subject.ts";
-import { runTest } from "../../src/run/run-test.ts";
 import { createBuiltInTest } from "../../src/run/test.ts";
 import { fixture } from "../utils/glomers.ts";
 import {

@@ -5,8 +5,8 @@ import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { Interruption } from "../../src/cli/interruption.ts";
+import * as sourceLines from "../../src/explain/source-lines.ts";
 import { SEEKING_CAUSE, SHRINKING } from "../../src/run/progress.ts";
-import * as runs from "../../src/run/run-test.ts";
 import { fixture, glomers, glomersWithInterruption, spawnGlomers } from "../utils/glomers.ts";
 
 /** Loses a value if its gossip is dropped. If the gossip arrives, as in a rerun without faults, it hangs. */
@@ -43,10 +43,10 @@ test.each([
   ["sweep", ["--seeds", "20", "--jobs", "1"]],
 ])("`%s --json` reports a failure whose rerun for source lines is interrupted", async (command, flags) => {
   const interruption = new Interruption(() => {});
-  const { withSourceLines } = runs;
-  const spy = vi.spyOn(runs, "withSourceLines").mockImplementation((run, controls) => {
+  const { withSourceLines } = sourceLines;
+  const spy = vi.spyOn(sourceLines, "withSourceLines").mockImplementation((...args) => {
     interruption.interrupt({ code: exitCode.interrupted, reason: "interrupted" });
-    return withSourceLines(run, controls);
+    return withSourceLines(...args);
   });
   onTestFinished(() => spy.mockRestore());
   const args = [command, ...SEND_ONCE, ...flags, "--json"];

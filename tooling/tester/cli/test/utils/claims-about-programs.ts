@@ -12,7 +12,6 @@ import type { Run } from "@gossip-glomers/trace";
 import { expect, onTestFinished } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import { withExperiments } from "../../src/run/experiments.ts";
-import { withSourceLines } from "../../src/run/run-test.ts";
 import { fixture } from "./glomers.ts";
 import { runUnderRandomFaults } from "./random-fault-runs.ts";
 import { verifyExperiments } from "./verify-experiments.ts";
@@ -144,7 +143,7 @@ export async function verifyProgram(
   const headlines: string[] = [];
   for (const seed of SEEDS) {
     const first = await runUnderRandomFaults(subject, seed, workload, testArguments);
-    const completed = await withExperiments(await withSourceLines(first, { signal }), signal);
+    const completed = await withExperiments(first, signal);
     if (completed.outcome.kind === "crashed") expect.unreachable(`seed ${seed} could not be set up`);
     const { run, findings } = completed.outcome.judged;
     const experiments = await verifyExperiments(completed, findings);

@@ -2,8 +2,9 @@
 
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import type { TraceEvent } from "@gossip-glomers/trace";
+import { runTest } from "../../src/explain/run-and-explain.ts";
 import type { TestSubject } from "../../src/program/resolved-subject.ts";
-import { type CompletedRun, runTest } from "../../src/run/run-test.ts";
+import type { CompletedRun } from "../../src/run/run-test.ts";
 import { createBuiltInTest } from "../../src/run/test.ts";
 import { Swarm } from "../../src/sweep/swarm.ts";
 

@@ -9,9 +9,8 @@ import { traceLine } from "@gossip-glomers/trace";
 import { disk } from "@gossip-glomers/trace/store";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { runAndStore, runTest } from "../../src/explain/run-and-explain.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { runAndStore } from "../../src/run/run-and-store.ts";
-import { runTest } from "../../src/run/run-test.ts";
 import { type Test, vary } from "../../src/run/test.ts";
 import { fixture, useTempDirectories } from "./glomers.ts";
 
@@ -104,7 +103,8 @@ export function testOneJudge(host: Host): void {
     const statuses = new Set<string>();
     const property = fc.asyncProperty(drawTests(host), async (drawn) => {
       const controls = { again: "", signal: new AbortController().signal };
-      const { outcome, folder } = await runAndStore(await loadTest(host, drawn), controls, store);
+      const { run, folder } = await runAndStore(await loadTest(host, drawn), controls, store);
+      const { outcome } = run;
       const checked = checkRun(folder, NO_OVERRIDES, disk);
       statuses.add(checked.status);
       expect(checked.status).toBe(getStatus(outcome));

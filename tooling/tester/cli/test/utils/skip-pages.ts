@@ -1,6 +1,6 @@
 import { vi } from "vitest";
 import * as parts from "../../src/challenges/run/run-part.ts";
-import * as runs from "../../src/run/run-test.ts";
+import * as sourceLines from "../../src/explain/source-lines.ts";
 
 /**
  * For the rest of the current test, `challenges` does not store a pass, and no valid run is repeated to find the lines
@@ -11,14 +11,9 @@ export function skipPagesOfValidRuns(): void {
   vi.spyOn(parts, "runPart").mockImplementation((task, ...rest) =>
     runPart({ ...task, storesPassingRuns: false }, ...rest),
   );
-  const { withSourceLines, repeatForSourceLines } = runs;
-  vi.spyOn(runs, "withSourceLines").mockImplementation(skipValidRuns(withSourceLines));
-  vi.spyOn(runs, "repeatForSourceLines").mockImplementation(skipValidRuns(repeatForSourceLines));
-}
-
-function skipValidRuns(addLines: typeof runs.repeatForSourceLines): typeof runs.repeatForSourceLines {
-  return async (run, ...rest) => {
+  const { withSourceLines } = sourceLines;
+  vi.spyOn(sourceLines, "withSourceLines").mockImplementation(async (run, ...rest) => {
     const isValid = run.outcome.kind === "judged" && run.outcome.judged.valid === true;
-    return isValid ? run : addLines(run, ...rest);
-  };
+    return isValid ? run : withSourceLines(run, ...rest);
+  });
 }

@@ -12,7 +12,7 @@ import { verifyReport } from "./verify-report.ts";
  */
 export function verifyPrintedReports(): void {
   beforeEach(() => {
-    // Commands call `saveCode` for every reported run, after adding source lines and experiment results.
+    // `explainFailure` calls `saveCode` for every reported run, after adding source lines and experiment results.
     vi.spyOn(codeStore, "saveCode");
   });
   afterEach(() => {

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { parseTestArguments, WorkloadError } from "@gossip-glomers/engine/data";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect } from "vitest";
-import { runTest } from "../../src/run/run-test.ts";
+import { runTest } from "../../src/explain/run-and-explain.ts";
 import { loadWorkloadFile } from "../../src/workload/load-file.ts";
 import { createServer } from "../fixtures/lock-server.mjs";
 import type { CliResult } from "./glomers.ts";

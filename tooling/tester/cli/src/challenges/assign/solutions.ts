@@ -3,7 +3,7 @@
  *
  * We search the working directory and its parents. A workspace's `glomers.json` may name the solution
  * package; the default is `packages/<challenge>`. If we find no solutions, we use those bundled with
- * `glomers`. The workbench never imports a solution, so editing one solution cannot affect another's verdict.
+ * `glomers`. The CLI never imports a solution, so editing one solution cannot affect another's verdict.
  */
 
 import { join, relative, resolve, sep } from "node:path";

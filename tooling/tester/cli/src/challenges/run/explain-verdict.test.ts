@@ -45,7 +45,7 @@ const CONTEXT: PartContext = {
   async waitUntilAlone() {},
 };
 
-it("stores a run that overloaded the workbench as not judged, and reports nothing about its nodes", async () => {
+it("stores a run that overloaded the tester as not judged, and reports nothing about its nodes", async () => {
   const directory = mkdtempSync(join(tmpdir(), "overload-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const runs = planRuns(PART, { isOfficialOnly: true }).map(

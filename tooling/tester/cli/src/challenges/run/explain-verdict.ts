@@ -20,19 +20,16 @@ import {
   explainMissedLimits,
   type ResultFinding,
 } from "@gossip-glomers/report/terminal";
-
+import { explainFailure } from "../../explain/explain-failure.ts";
+import type { SourceLineOptions } from "../../explain/source-lines.ts";
 import { displayPath } from "../../files.ts";
 import { describeRun } from "../../result/describe-run.ts";
-import { withExperiments } from "../../run/experiments.ts";
 import { findLogs } from "../../run/find-logs.ts";
 import { renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../../run/progress.ts";
-import { type CompletedRun, repeatForSourceLines, withSourceLines } from "../../run/run-test.ts";
-import { saveCode } from "../../run/save-code.ts";
-import { shrinkForReport } from "../../shrink/shrink-for-report.ts";
+import type { CompletedRun } from "../../run/run-test.ts";
 import { writePartFile } from "../../store/part-file.ts";
 import { writePage } from "../../store/write-page.ts";
 import { EMPTY_REPORT, type Report } from "../part-result.ts";
-
 import type { ExecutedRun } from "./execute-plan.ts";
 import type { ProgressListener } from "./part-progress.ts";
 import { renderFailure } from "./render-failure.ts";
@@ -69,7 +66,7 @@ export async function explainVerdict(
   const outcome = verdict.outcome === "failed" ? "failed" : "not judged";
   const { shortfalls, screenShortfalls } = verdict;
   const part = { challenge: task.part.id, run: planned.name, outcome, shortfalls, screenShortfalls } as const;
-  // Skip the report, because it would blame the node for replies that the workbench delayed.
+  // Skip the report, because it would blame the node for replies that the tester delayed.
   if (verdict.interference?.cause === "overload") {
     const folder = shown.save();
     writePartFile(folder, { ...part, finding: null });
@@ -89,27 +86,31 @@ export async function explainVerdict(
       isOnlyForTerminal: true,
     });
   }
+  function storeWithViolation(run: CompletedRun) {
+    const folder = shown.save(run);
+    const violation = explainUnmetRequirement(verdict, runs, run);
+    const lead = evidence.isOnlyRace ? null : violation;
+    writePartFile(folder, { ...part, finding: outcome === "failed" ? lead : null });
+    const hasFindings = run.outcome.kind === "judged" && run.outcome.judged.findings.length > 0;
+    const reported = lead !== null && (hasExecution(lead) || !hasFindings) ? withOnlyFinding(run, lead) : run;
+    return { folder, reported, violation, lead };
+  }
   showStep(1, "finding the lines that sent messages");
-  const runWithLines = await addLinesToFailure(verdict, runs, signal);
-  showStep(2, "trying variants of the run");
-  const run = await withExperiments(runWithLines, signal);
-  showStep(3, "tracing your code");
-  const folder = shown.save(run);
-  const violation = explainUnmetRequirement(verdict, runs, run);
-  const lead = evidence.isOnlyRace ? null : violation;
-  writePartFile(folder, { ...part, finding: outcome === "failed" ? lead : null });
-  const hasFindings = run.outcome.kind === "judged" && run.outcome.judged.findings.length > 0;
-  await saveCode(
-    lead !== null && (hasExecution(lead) || !hasFindings) ? withOnlyFinding(run, lead) : run,
-    folder,
+  const { run, folder, violation, lead, shrunk } = await explainFailure(shown.run, {
+    ...planSourceLines(verdict, shown),
     signal,
-  );
-  const onStart = () => onProgress({ known, text: SHRINKING });
-  const onBudgetUsed = (fraction: number) =>
-    onProgress({ known, stage: SHRINKING, fraction, text: "", isOnlyForTerminal: true });
-  const shrunk = (await isWorthShrinking())
-    ? await shrinkForReport(run, folder, { signal, version, onStart, onBudgetUsed })
-    : null;
+    isVerdictFinal: true,
+    store: storeWithViolation,
+    onStep: (step) =>
+      step === "experiments" ? showStep(2, "trying variants of the run") : showStep(3, "tracing your code"),
+    smallRun: {
+      version,
+      isWanted: isWorthShrinking,
+      onStart: () => onProgress({ known, text: SHRINKING }),
+      onBudgetUsed: (fraction) =>
+        onProgress({ known, stage: SHRINKING, fraction, text: "", isOnlyForTerminal: true }),
+    },
+  });
 
   const racingRun = evidence.isOnlyRace
     ? null
@@ -141,35 +142,30 @@ export async function explainVerdict(
   return addCloseWarnings({ ...result, ...rendered, findings, logs: findLogs(run, store), notes: [] });
 }
 
-/**
- * Adds source lines to the failed run. A run that only missed a limit is large, so in that case we trace just
- * the messages that the report cites.
- */
-function addLinesToFailure(
+/** A run that only missed a limit is large, so in that case we trace just the messages that the report cites. */
+function planSourceLines(
   verdict: Verdict,
-  runs: readonly ExecutedRun[],
-  signal: AbortSignal,
-): Promise<CompletedRun> {
-  const { run, planned, evidence, conditions } = getShownRun(verdict, runs);
-  const controls = { signal, maxMessages: planned.budget?.maxMessages };
-  if (run.outcome.kind === "crashed" || run.omitsSourceLines !== true) return withSourceLines(run, controls);
+  { run, planned, evidence, conditions }: ExecutedRun,
+): SourceLineOptions {
+  const limits = { maxMessages: planned.budget?.maxMessages };
+  if (run.outcome.kind === "crashed" || run.omitsSourceLines !== true) return { limits };
   if (hasEndedInStorm(run.outcome)) {
     // Endless resending is stopped only in a run with a budget, so the repeat needs the same one.
     const budget =
       conditions.hasBudget && run.subject.kind === "module" ? run.subject.runtime.budget : undefined;
-    return withSourceLines(run, { ...controls, budget });
+    return { limits: { ...limits, budget } };
   }
-  if (evidence.problem !== null || verdict.violation !== null) return repeatForSourceLines(run, controls);
+  if (evidence.problem !== null || verdict.violation !== null) return { limits, cited: "any message" };
   const { judged } = run.outcome;
   const messages = listLimitWitness(judged.run, run.options.nodes.length, verdict.missed);
   // Leave the texts empty. Only the finding's steps are needed here, and computing the cause would scan all
   // messages.
-  const violations = explainRequirementViolation(judged.run, "missed-limit", {
+  const cited = explainRequirementViolation(judged.run, "missed-limit", {
     headline: "",
     because: "",
     messages,
   });
-  return repeatForSourceLines(run, controls, violations);
+  return { limits, cited };
 }
 
 function isRace({ kind }: ResultFinding): boolean {
@@ -221,7 +217,7 @@ async function describeValidRuns(
   directory: string,
   signal: AbortSignal,
 ): Promise<Report> {
-  const run = await withSourceLines(official.run, { signal });
+  const { run } = await explainFailure(official.run, { signal, isVerdictFinal: true });
   const folder = storesPassingRuns ? official.save(run) : null;
   const pageUrl =
     folder !== null && run.outcome.kind === "judged" ? writePage(folder, run.outcome.judged) : null;
@@ -233,7 +229,7 @@ async function describeValidRuns(
       (finding) => showsException(finding) || !warnings.some(({ kind }) => kind === finding.kind),
     );
     if (!isShown) continue;
-    const otherRun = await withSourceLines(other.run, { signal });
+    const { run: otherRun } = await explainFailure(other.run, { signal, isVerdictFinal: true });
     validRuns.push(otherRun);
     warnings.push(...describeRun(otherRun, null, directory).findings);
   }

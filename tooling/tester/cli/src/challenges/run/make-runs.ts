@@ -67,18 +67,18 @@ export async function makeRuns(
     return createProcessRunner({ part, plan: runs, overlapsWith, waitUntilAlone, signal, notify }, executor);
   }
 
-  function openModule(guest: TestSubject): void {
-    const executor = createExecutor(task, guest, context, onProgress);
+  function openModule(virtualSubject: TestSubject): void {
+    const executor = createExecutor(task, virtualSubject, context, onProgress);
     // Only the user's programs need a confirming run with real processes. Our own solutions are already
     // tested on Maelstrom.
-    if (guest.kind === "module" && task.presentation.isOwnProgram)
-      plan = planRuns(part, { isOfficialOnly, hasProcessRun: guest.runtime.hasProcessRun });
+    if (virtualSubject.kind === "module" && task.presentation.isOwnProgram)
+      plan = planRuns(part, { isOfficialOnly, hasProcessRun: virtualSubject.runtime.hasProcessRun });
     const official = plan.find(({ kind }) => kind === "official");
-    const ahead = overlapsWith === "own runs" && maySimulateAhead(guest) ? official : undefined;
+    const ahead = overlapsWith === "own runs" && maySimulateAhead(virtualSubject) ? official : undefined;
     runners.virtual = createVirtualRunner(part, executor, signal, ahead);
 
     const planned = plan.find(({ name }) => name === "process");
-    if (planned === undefined || guest.kind !== "module") return;
+    if (planned === undefined || virtualSubject.kind !== "module") return;
     runners.processRun = createProcessRun({
       planned,
       isVirtualOnly,
@@ -88,7 +88,11 @@ export async function makeRuns(
       async planConfirmation() {
         const path = await resolveSubjectPath(task.subject, directory);
         const located = { subject: task.subject, path, signal };
-        const planning = guest.runtime.planConfirmation?.(located, guest.pool.program, directory);
+        const planning = virtualSubject.runtime.planConfirmation?.(
+          located,
+          virtualSubject.pool.program,
+          directory,
+        );
         const confirmation = await planning?.catch(ignoreFailedBuild);
         return confirmation && { ...confirmation, executable: expandSettings(confirmation.executable) };
       },

@@ -21,13 +21,13 @@ export async function warnOfStart(
   { directory, interruption }: PartContext,
 ): Promise<ResultFinding | null> {
   if (!presentation.isOwnProgram) return null;
-  const guest = await program.load().catch(ignoreRealTimeNeed);
-  if (guest?.kind !== "module" || guest.runtime.findStartProblem === undefined) return null;
+  const loaded = await program.load().catch(ignoreRealTimeNeed);
+  if (loaded?.kind !== "module" || loaded.runtime.findStartProblem === undefined) return null;
   const mayStart = !isVirtualOnly && !isOfficialOnly && !mayChangeMachine(runs);
   const start: TryStart = async (executable) =>
     mayStart ? tryStart(executable, listNodes(part), interruption.signal) : null;
   const located = { subject, path: await resolveSubjectPath(subject, directory) };
-  const problem = await guest.runtime.findStartProblem(located, guest.pool.program, directory, start);
+  const problem = await loaded.runtime.findStartProblem(located, loaded.pool.program, directory, start);
   if (problem === null) return null;
   const { headline, cause } = describeProblem(problem);
   return { ...describeMessage("own-start", headline), severity: "warning", cause };

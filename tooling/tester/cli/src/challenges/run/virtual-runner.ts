@@ -12,9 +12,10 @@ import {
   type Signs,
 } from "@gossip-glomers/engine";
 import { listBaselineSends, listNemesisTurns, milliseconds } from "@gossip-glomers/simulator";
+import { findRealIo } from "../../explain/real-io.ts";
 import { watchForCrash } from "../../run/crash-watch.ts";
 import { listFaultNames, withoutFaults } from "../../run/fault-options.ts";
-import { type CompletedRun, findRealIo, type RunControls, runForVerdict } from "../../run/run-test.ts";
+import { type CompletedRun, type RunControls, runForVerdict } from "../../run/run-test.ts";
 import { type Test, vary } from "../../run/test.ts";
 import { withScript } from "../../shrink/changes.ts";
 import { extractScript, getRun } from "../../shrink/extract-script.ts";
@@ -100,7 +101,7 @@ async function runControl(
   signal: AbortSignal,
 ): Promise<Signs> {
   if (control === "watch for real I/O")
-    return { ...signs, realTimeNeed: await findRealIo(run, { signal }), failedAfter: undefined };
+    return { ...signs, realTimeNeed: await findRealIo(run, signal), failedAfter: undefined };
   const calmTest = withoutDisturbances(run);
   if (control === "other seed") return checkForCrash(vary(calmTest, { seed: chooseOtherSeed(run) }), signal);
   // Replay the original message latencies and client order. Otherwise the control run might pass just because

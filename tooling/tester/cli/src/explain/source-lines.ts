@@ -1,0 +1,77 @@
+/** Repeats a run that has no source lines, and finds the line that sent each message. */
+import type { Finding } from "@gossip-glomers/diagnostics";
+import { getStatus, hasEndedInStorm, hasFailed, type RunOutcome } from "@gossip-glomers/engine";
+import { createSendEvent, type TraceEvent, traceLine } from "@gossip-glomers/trace";
+import type { TestSubject } from "../program/resolved-subject.ts";
+import { copySourceLines, countCitedEvents, needsAllLines } from "../run/cited-lines.ts";
+import { type CompletedRun, execute, type RunControls } from "../run/run-test.ts";
+import { vary } from "../run/test.ts";
+
+export interface SourceLineOptions {
+  /** The limits that stopped the run, if any. The repeat must stop at the same place. */
+  readonly limits?: Pick<RunControls, "maxMessages" | "budget">;
+  /** What the report cites besides the run's own findings. The repeat may stop after the last cited message. */
+  readonly cited?: readonly Finding[] | "any message";
+}
+
+/** Adds the source lines if the run's report can cite any. */
+export async function withSourceLines(
+  run: CompletedRun,
+  { limits, cited }: SourceLineOptions,
+  signal: AbortSignal,
+): Promise<CompletedRun> {
+  const { subject, again, outcome } = run;
+  if (run.omitsSourceLines !== true || !hasSource(subject) || signal.aborted) return run;
+  if (cited === undefined && !mayCiteLines(outcome)) return run;
+  const controls = { ...limits, signal, again, omitsSourceLines: false, mutesOutput: true };
+  if (cited !== "any message" && outcome.kind === "judged" && !needsAllLines(outcome)) {
+    const maxEvents = countCitedEvents(outcome.judged.run, [...(cited ?? []), ...outcome.judged.findings]);
+    if (maxEvents === 0) return run;
+    const partial = await execute(vary(run, {}), { ...controls, maxEvents });
+    const start = partial.outcome.events.slice(0, maxEvents);
+    if (!isSameRun(outcome.events.slice(0, maxEvents), start)) return run;
+    const judged = copySourceLines(outcome.judged, start);
+    return { ...run, outcome: { ...outcome, judged }, omitsSourceLines: false, repeatedEvents: maxEvents };
+  }
+  const repeated = await execute(vary(run, {}), controls);
+  // The repeat can differ if it was interrupted, or if the first run left state behind, for example in
+  // `globalThis`.
+  const isSame =
+    getStatus(repeated.outcome) === getStatus(outcome) && isSameRun(outcome.events, repeated.outcome.events);
+  return isSame
+    ? { ...run, ...repeated, omitsSourceLines: false, repeatedEvents: outcome.events.length }
+    : run;
+}
+
+function mayCiteLines(outcome: RunOutcome): boolean {
+  // Repeat a crashed run only if its setup failed. Reports of other crashes cite no messages. Those runs may
+  // also have exceeded a limit, and would exceed it again.
+  if (outcome.kind === "crashed") return outcome.hasSetupFailed === true;
+  if (hasFailed(getStatus(outcome)) || hasEndedInStorm(outcome)) return true;
+  return outcome.judged.findings.some(({ story }) => story.steps.length > 0);
+}
+
+function hasSource(subject: TestSubject): boolean {
+  if (subject.kind === "function") return subject.sourceRoot !== undefined;
+  return subject.kind === "module" && subject.pool.sources.length > 0;
+}
+
+function dropSourceLine(event: TraceEvent): TraceEvent {
+  if (event.kind === "send") return createSendEvent(event.at, event, undefined, event.writer);
+  if (event.kind !== "fault") return event;
+  if (event.fault.fault === "exited") {
+    const { timer: _timer, ...fault } = event.fault;
+    return { ...event, fault };
+  }
+  if (event.fault.fault !== "unknown-address") return event;
+  const { source: _source, ...fault } = event.fault;
+  return { ...event, fault };
+}
+
+function isSameRun(first: readonly TraceEvent[], second: readonly TraceEvent[]): boolean {
+  if (first.length !== second.length) return false;
+  return first.every((event, index) => {
+    const other = second[index];
+    return other !== undefined && traceLine(dropSourceLine(event)) === traceLine(dropSourceLine(other));
+  });
+}
