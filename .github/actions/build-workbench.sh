@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Prints the path of the workbench's bin.js, and builds it first if it is missing.
+# Builds the CLI, links it as tooling/workbench/dist/bin.js, and prints that path.
 #
-# GitHub checks out this whole repository for an action. Building from that checkout runs exactly the commit
-# that the workflow names, and no package of ours is fetched from a registry.
+# Users copy the workflow in docs/reference/ci.md, which runs this script and that path from an unpinned clone.
+# So neither may be renamed.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
-bin=$PWD/tooling/tester/cli/dist/bin.js
-if [[ ! -f $bin ]]; then
-  sh .ci/pnpm install --frozen-lockfile >&2
-  sh .ci/pnpm exec turbo run build --filter=@gossip-glomers/cli --output-logs=errors-only >&2
-fi
-printf '%s' "$bin"
+bin=$(bash .github/actions/build-cli.sh)
+link=$PWD/tooling/workbench/dist/bin.js
+mkdir -p "$(dirname "$link")"
+# The link is relative, so that the clone can be moved. It replaces any outdated build at that path.
+ln -sf "../../../${bin#"$PWD/"}" "$link"
+printf '%s' "$link"

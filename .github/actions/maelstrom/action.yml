@@ -19,13 +19,13 @@ inputs:
     description: Instead of bin and workload, parts of the challenges, such as "3d 5c", for the packages in working-directory.
     default: ""
   version:
-    description: Version of Maelstrom. If empty, the workbench's default.
+    description: Version of Maelstrom. If empty, the default of glomers.
     default: ""
   sha256:
-    description: SHA-256 of that version's archive, if the workbench does not know it.
+    description: SHA-256 of that version's archive, if glomers does not know it.
     default: ""
   workbench:
-    description: Path to the bin.js of a workbench that is already built. By default, the action builds the workbench from its own commit.
+    description: Path to the bin.js of a glomers CLI that is already built. By default, the action builds the CLI from its own commit.
     default: ""
   java-version:
     description: Java version to install if there is none, or one older than 11.
@@ -86,7 +86,7 @@ runs:
         INPUT_DIRECTORY: ${{ inputs.working-directory }}
         INPUT_VERSION: ${{ inputs.version }}
         INPUT_SHA256: ${{ inputs.sha256 }}
-        WORKBENCH: ${{ steps.prepare.outputs.workbench }}
+        CLI: ${{ steps.prepare.outputs.cli }}
       run: bash "$GITHUB_ACTION_PATH/maelstrom.sh" install
     # Saved now, because the usual save at the end of the job is skipped when the test fails.
     - name: Save Maelstrom to the cache
@@ -104,7 +104,7 @@ runs:
         INPUT_ARGS: ${{ inputs.args }}
         INPUT_ROWS: ${{ inputs.rows }}
         INPUT_DIRECTORY: ${{ inputs.working-directory }}
-        WORKBENCH: ${{ steps.prepare.outputs.workbench }}
+        CLI: ${{ steps.prepare.outputs.cli }}
         STORE: ${{ steps.prepare.outputs.store }}
       run: bash "$GITHUB_ACTION_PATH/maelstrom.sh" run
     - name: Upload the stored runs

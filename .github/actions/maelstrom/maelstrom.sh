@@ -31,8 +31,8 @@ prepare() {
   check_node
   # Assigned first, because `set -e` ignores a failure inside a command's arguments.
   local found
-  found=$(find_workbench)
-  output workbench "$found"
+  found=$(find_cli)
+  output cli "$found"
   output java "$(java_state)"
   output store "$(cd "$INPUT_DIRECTORY" && pwd)/store"
   # An installation named by the environment is not cached.
@@ -62,17 +62,17 @@ check_inputs() {
 check_node() {
   local major
   major=$(node -p 'process.versions.node.split(".")[0]' 2>/dev/null) || fail "node is missing: use actions/setup-node before"
-  ((major >= 20)) || fail "Node $major is too old for the workbench: use actions/setup-node with 20 or newer before"
+  ((major >= 20)) || fail "Node $major is too old for glomers: use actions/setup-node with 20 or newer before"
 }
 
-# Prints the path of the workbench's bin.js.
-find_workbench() {
+# Prints the path of the CLI's bin.js.
+find_cli() {
   if [[ -n $INPUT_WORKBENCH ]]; then
     [[ -f $INPUT_WORKBENCH ]] || fail "workbench $INPUT_WORKBENCH is not there: build it first"
     (cd "$(dirname "$INPUT_WORKBENCH")" && printf '%s/%s' "$PWD" "$(basename "$INPUT_WORKBENCH")")
     return
   fi
-  bash "$repository/.github/actions/build-workbench.sh"
+  bash "$repository/.github/actions/build-cli.sh"
 }
 
 java_state() {
@@ -123,7 +123,7 @@ packages() {
 }
 
 glomers() {
-  node "$WORKBENCH" "$@"
+  node "$CLI" "$@"
 }
 
 install() {
@@ -174,7 +174,7 @@ verdict_for_code() {
   esac
 }
 
-# Arguments: the verdict, the exit code, the workbench's summary file, and its log. Prints the summary if
+# Arguments: the verdict, the exit code, the CLI's summary file, and its log. Prints the summary if
 # there is one, and otherwise the end of the log.
 summarise() {
   if [[ -s $3 ]]; then

@@ -28,11 +28,11 @@ runs:
       run: bash "$GITHUB_ACTION_PATH/sweep.sh"
     # A job that times out counts as cancelled, not as failed.
     - name: Summarise the failures
-      if: (failure() || cancelled()) && steps.sweep.outputs.workbench != ''
+      if: (failure() || cancelled()) && steps.sweep.outputs.cli != ''
       shell: bash
       env:
-        WORKBENCH: ${{ steps.sweep.outputs.workbench }}
-      run: bash "$GITHUB_ACTION_PATH/summarise.sh" "$WORKBENCH" store
+        CLI: ${{ steps.sweep.outputs.cli }}
+      run: bash "$GITHUB_ACTION_PATH/summarise.sh" "$CLI" store
     - name: Upload the failed runs
       if: failure() || cancelled()
       uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes the job's summary after a sweep that failed or timed out.
 #
-# Arguments: the workbench's bin.js, and the folder with the stored runs.
+# Arguments: the CLI's bin.js, and the folder with the stored runs.
 set -uo pipefail
 
 failures=$(node "$1" failures "$2")

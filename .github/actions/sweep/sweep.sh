@@ -2,9 +2,9 @@
 # Runs the sweep, and exits with its code.
 set -uo pipefail
 
-workbench=$(bash "$(dirname "${BASH_SOURCE[0]}")/../build-workbench.sh") || exit
-echo "workbench=$workbench" >>"$GITHUB_OUTPUT"
+cli=$(bash "$(dirname "${BASH_SOURCE[0]}")/../build-cli.sh") || exit
+echo "cli=$cli" >>"$GITHUB_OUTPUT"
 
 # Split at any whitespace, including line breaks. The shard comes first, because all after -- goes to the node.
 read -r -d '' -a options <<<"$ARGS" || true
-exec node "$workbench" sweep --shard "$SHARD" "${options[@]}"
+exec node "$cli" sweep --shard "$SHARD" "${options[@]}"

@@ -90,7 +90,7 @@ async function runAction(inputs: Readonly<Record<string, string>>, runnerEnv: No
   return { code, outputs: Object.fromEntries(outputs) };
 }
 
-const workbench = join(import.meta.dirname, "stand-in-workbench.js");
+const standIn = join(import.meta.dirname, "stand-in-cli.js");
 
 function readCalls(): readonly unknown[] {
   const text = readFileSync(join(folder, "calls"), "utf8");
@@ -100,7 +100,7 @@ function readCalls(): readonly unknown[] {
     .map((line): unknown => JSON.parse(line));
 }
 
-test("every input reaches the workbench, and every output comes from a step", async () => {
+test("every input reaches the CLI, and every output comes from a step", async () => {
   mkdirSync(join(folder, "nodes"));
   const sha256 = "c".repeat(64);
   const { code, outputs } = await runAction(
@@ -110,7 +110,7 @@ test("every input reaches the workbench, and every output comes from a step", as
       args: "--rate 5 -- --slow",
       version: "0.2.2",
       sha256,
-      workbench,
+      workbench: standIn,
       "working-directory": "nodes",
     },
     {},
@@ -127,7 +127,7 @@ test("every input reaches the workbench, and every output comes from a step", as
 
 test("rows run on the runner's own Maelstrom, and a verdict other than valid fails the action", async () => {
   const runnerEnv = { GLOMERS_MAELSTROM: "/opt/maelstrom", STAND_IN_CODE: "2" };
-  const { code, outputs } = await runAction({ rows: "5b 5c", workbench }, runnerEnv);
+  const { code, outputs } = await runAction({ rows: "5b 5c", workbench: standIn }, runnerEnv);
   expect({ code, outputs }).toEqual({
     code: 2,
     outputs: { verdict: "unknown", store: join(folder, "store") },

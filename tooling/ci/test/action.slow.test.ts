@@ -1,5 +1,5 @@
 /**
- * Runs the script of `.github/actions/maelstrom` as GitHub's runner does, with a stand-in for the workbench.
+ * Runs the script of `.github/actions/maelstrom` as GitHub's runner does, with a stand-in for the CLI.
  */
 import {
   chmodSync,
@@ -19,7 +19,7 @@ import { type ProgramResult, runProgram } from "./run-program.ts";
 
 const root = resolve(import.meta.dirname, "../../..");
 const script = join(root, ".github/actions/maelstrom/maelstrom.sh");
-const standIn = join(import.meta.dirname, "stand-in-workbench.js");
+const standIn = join(import.meta.dirname, "stand-in-cli.js");
 const summaryText = "| row | verdict |\n";
 let folder = "";
 
@@ -50,7 +50,7 @@ function runStep(name: string, env: NodeJS.ProcessEnv): Promise<ProgramResult> {
       INPUT_DIRECTORY: ".",
       GITHUB_OUTPUT: join(folder, "output"),
       GITHUB_STEP_SUMMARY: join(folder, "summary"),
-      WORKBENCH: standIn,
+      CLI: standIn,
       STORE: join(folder, "store"),
       STAND_IN_CALLS: join(folder, "calls"),
       ...env,
@@ -77,7 +77,7 @@ function writeStub(name: string, text = 'echo "$(basename "$0") $*"'): void {
   chmodSync(path, 0o755);
 }
 
-test("prepare outputs the workbench, Java's state, and a cache key with the archive's checksum", async () => {
+test("prepare outputs the CLI, Java's state, and a cache key with the archive's checksum", async () => {
   writeStub("java", "echo 'openjdk version \"21.0.4\" 2024-07-16' >&2");
   const result = await runStep("prepare", {
     INPUT_ROWS: "3d",
@@ -86,7 +86,7 @@ test("prepare outputs the workbench, Java's state, and a cache key with the arch
   });
   expect(result).toMatchObject({ code: 0 });
   expect(readOutputs()).toMatchObject({
-    workbench: standIn,
+    cli: standIn,
     java: "present",
     store: join(folder, "store"),
     "cache-key": `maelstrom-${defaultRelease.version}-${defaultRelease.sha256}`,
@@ -129,9 +129,9 @@ test("an installation that the environment names is neither cached nor installed
   expect(readCalls()).toEqual([["maelstrom", "doctor"]]);
 });
 
-test("by default, the action uses the workbench of its own checkout", async () => {
+test("by default, the action uses the CLI of its own checkout", async () => {
   await runStep("prepare", { INPUT_ROWS: "1", INPUT_WORKBENCH: "" });
-  expect(readOutputs().workbench).toBe(join(root, "tooling/tester/cli/dist/bin.js"));
+  expect(readOutputs().cli).toBe(join(root, "tooling/tester/cli/dist/bin.js"));
 });
 
 test("a checkout that is not built yet is built from its own sources", async () => {
@@ -140,7 +140,7 @@ test("a checkout that is not built yet is built from its own sources", async () 
     cpSync(join(root, path), join(checkout, path), { recursive: true });
   }
   writeStub("npx");
-  const result = await runProgram("/bin/bash", [join(checkout, ".github/actions/build-workbench.sh")], {
+  const result = await runProgram("/bin/bash", [join(checkout, ".github/actions/build-cli.sh")], {
     cwd: folder,
     env: { PATH: `${join(folder, "bin")}:${process.env.PATH}` },
   });
@@ -164,7 +164,7 @@ test.each([
     { INPUT_ROWS: "1", INPUT_VERSION: "1", INPUT_SHA256: "x" },
     "64 hexadecimal digits",
   ],
-  ["a workbench that is not built", { INPUT_ROWS: "1", INPUT_WORKBENCH: "gone/bin.js" }, "build it first"],
+  ["a CLI that is not built", { INPUT_ROWS: "1", INPUT_WORKBENCH: "gone/bin.js" }, "build it first"],
 ])("%s is rejected with advice", async (_, env, message) => {
   const result = await runStep("prepare", env);
   expect(result.code).toBe(1);
@@ -180,7 +180,7 @@ test("a workload's arguments are split at spaces without globbing, and its outpu
     STAND_IN_SAYS: "All is well",
   });
   expect(result.code).toBe(0);
-  // The script must add no option that the workbench does not know, because those go on to Maelstrom.
+  // The script must add no option that the CLI does not know, because those go on to Maelstrom.
   const fixed = ["maelstrom", "test", "-w", "echo", "--bin", "./node", "--store", join(folder, "store")];
   expect(readCalls()).toEqual([[...fixed, "--node-count", "3", "--rate", "10", "*", "--", "--slow"]]);
   expect(readOutputs()).toEqual({ verdict: "valid" });
@@ -231,7 +231,7 @@ test.each([
   expect(result.code).toBe(code);
   expect(readOutputs()).toEqual({ verdict });
   expect(result.output.includes("::error::")).toBe(code !== 0);
-  // The stand-in writes no summary, like a workbench that fails early, so the script writes its own.
+  // The stand-in writes no summary, like a CLI that fails early, so the script writes its own.
   expect(readFileSync(join(folder, "summary"), "utf8")).toContain(
     `Verdict: **${verdict}** (exit code ${code})`,
   );

@@ -11,7 +11,7 @@ const scratch = mkdtempSync(join(tmpdir(), "sweep-action-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 writeFileSync(join(scratch, "node"), '#!/bin/sh\necho "$*"\nexit "$CODE"\n', { mode: 0o755 });
 
-const workbench = join(root, "tooling/tester/cli/dist/bin.js");
+const cli = join(root, "tooling/tester/cli/dist/bin.js");
 
 /** Runs a script of the action. `written` is what it wrote to the step's outputs or the job's summary. */
 function runScript(name: string, args: readonly string[], nodeExitCode: number) {
@@ -34,8 +34,8 @@ function runScript(name: string, args: readonly string[], nodeExitCode: number) 
 test.each([0, 1, 254])("the action exits with the sweep's code %i", (code) => {
   expect(runScript("sweep.sh", [], code)).toEqual({
     status: code,
-    stdout: `${workbench} sweep --shard 2/4 -w broadcast --bin ./node.py -- --profile frugal\n`,
-    written: `workbench=${workbench}\n`,
+    stdout: `${cli} sweep --shard 2/4 -w broadcast --bin ./node.py -- --profile frugal\n`,
+    written: `cli=${cli}\n`,
   });
 });
 

@@ -1,5 +1,5 @@
 /**
- * A stand-in for the workbench in the action's tests. It records its arguments, and takes its output, summary
+ * A stand-in for the CLI in the action's tests. It records its arguments, and takes its output, summary
  * and exit code from the environment.
  */
 import { appendFileSync, writeFileSync } from "node:fs";
