@@ -44,7 +44,7 @@ export function bin(entry: Record<string, string>): Options {
   return { ...common, entry, splitting: false, sourcemap: false, noExternal: [/.*/] };
 }
 
-/** Builds a challenge's solution twice: as a library for the workbench and tests, and as a bin for Maelstrom. */
+/** Builds a challenge's solution twice: as a library for the tester and tests, and as a bin for Maelstrom. */
 export function challenge(): Options[] {
   const banner = { js: renderNodeCheck() };
   // Both builds write to one folder concurrently, so neither may clean away the other's output.

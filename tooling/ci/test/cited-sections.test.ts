@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { listPackages } from "@gossip-glomers/release/published";
 import { expect, test } from "vitest";
 
 const root = resolve(import.meta.dirname, "../../..");
@@ -32,10 +33,8 @@ function findCitations(source: string): readonly string[] {
   return [...text.matchAll(citation)].flatMap(([, list = ""]) => list.match(/\d+(?:\.\d+)?/g) ?? []);
 }
 
-const sources = ["packages", "tooling"].flatMap((group) =>
-  listFolder(join(root, group)).flatMap((name) =>
-    ["src", "test", "bench", "scripts"].flatMap((folder) => listSourceFiles(join(group, name, folder))),
-  ),
+const sources = listPackages(root).flatMap(({ path }) =>
+  ["src", "test", "bench", "scripts"].flatMap((folder) => listSourceFiles(join(path, folder))),
 );
 
 function listSourceFiles(folder: string): readonly string[] {

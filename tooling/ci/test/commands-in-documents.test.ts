@@ -1,7 +1,7 @@
 /** Checks the commands in the docs without running them. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { listFolder } from "@gossip-glomers/config/stray-files";
+import { listPackages } from "@gossip-glomers/release/published";
 import { documents, root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
 import { listPages, pages, REAL_TIME_TASK, VIRTUAL_TIME_TASKS } from "./page-tasks.ts";
@@ -13,12 +13,9 @@ test.each(pages)("exactly one task runs the commands in $path", (page) => {
 });
 
 test("install and pnpm commands name packages and scripts that exist", () => {
-  const manifests = ["packages", "tooling"].flatMap((group) =>
-    listFolder(join(root, group)).map((name) => join(group, name, "package.json")),
-  );
   // The docs may install our own packages, and tools that we depend on.
-  const names = manifests.flatMap((path): string[] => {
-    const { name, dependencies, devDependencies } = JSON.parse(readFileSync(join(root, path), "utf8"));
+  const names = listPackages(root).flatMap(({ manifest }) => {
+    const { name, dependencies, devDependencies } = manifest;
     return [name, ...Object.keys({ ...dependencies, ...devDependencies })];
   });
   const { scripts } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { listSolutions } from "@gossip-glomers/release/published";
+import { listPackages, listSolutions } from "@gossip-glomers/release/published";
 import { root } from "@gossip-glomers/site/documents";
 import { expect, onTestFinished, test } from "vitest";
 import { createMessageConnection } from "vscode-jsonrpc/node";
@@ -39,7 +39,9 @@ test("a definition leads from a solution to the library's source", async () => {
 
 test("the references to the library's Node include every solution, and the tooling", async () => {
   const files = await locate("references", "packages/protocol/src/node/node.ts", "Node {");
-  const folders = files.map((file) => file.split("/", 2).join("/"));
-  const solutions = listSolutions(root).map(({ folder }) => relative(root, folder));
+  const folders = listPackages(root)
+    .map(({ path }) => path)
+    .filter((path) => files.some((file) => file.startsWith(`${path}/`)));
+  const solutions = listSolutions(root).map(({ path }) => path);
   expect(folders).toEqual(expect.arrayContaining([...solutions, "tooling/tester/core/engine"]));
 });

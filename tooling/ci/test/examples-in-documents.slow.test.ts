@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { listPackages } from "@gossip-glomers/release/published";
 import { documents, root } from "@gossip-glomers/site/documents";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
@@ -13,12 +14,10 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 /** Links the packages that the examples import, as if they were installed. */
 function linkDependencies(): void {
-  const scope = join(scratch, "node_modules/@gossip-glomers");
-  mkdirSync(scope, { recursive: true });
-  for (const group of ["packages", "tooling"]) {
-    for (const name of listFolder(join(root, group))) symlinkSync(join(root, group, name), join(scope, name));
+  mkdirSync(join(scratch, "node_modules/@gossip-glomers"), { recursive: true });
+  for (const { folder, manifest } of listPackages(root)) {
+    symlinkSync(folder, join(scratch, "node_modules", manifest.name));
   }
-  symlinkSync(join(root, "tooling/glomers"), join(scratch, "node_modules/glomers"));
   const ciModules = join(root, "tooling/ci/node_modules");
   for (const name of ["vitest", "@types"])
     symlinkSync(join(ciModules, name), join(scratch, "node_modules", name));

@@ -2,28 +2,18 @@
  * Editors find a package's sources through a condition in `exports`. Published tarballs must not contain that
  * condition.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { listFolder } from "@gossip-glomers/config/stray-files";
+import { listPackages } from "@gossip-glomers/release/published";
 import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
 
 const SOURCE_CONDITION = "@gossip-glomers/source";
 
-type Exports = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
-
-interface Workspace {
-  readonly folder: string;
-  readonly private?: boolean;
-  readonly exports?: Exports;
-  readonly publishConfig?: { readonly exports?: Exports };
-}
-
 // `glomers` is assembled from the builds of the others, and has no sources.
-const workspaces: readonly Workspace[] = ["packages", "tooling"]
-  .flatMap((group) => listFolder(join(root, group)).map((name) => join(group, name)))
-  .filter((folder) => existsSync(join(root, folder, "src")))
-  .map((folder) => ({ folder, ...JSON.parse(readFileSync(join(root, folder, "package.json"), "utf8")) }));
+const workspaces = listPackages(root)
+  .filter(({ folder }) => existsSync(join(folder, "src")))
+  .map(({ path, manifest }) => ({ folder: path, ...manifest }));
 
 test.each(workspaces)("each built export of $folder names its source first", ({ folder, exports = {} }) => {
   for (const target of Object.values(exports)) {

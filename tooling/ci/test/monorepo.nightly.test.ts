@@ -47,11 +47,11 @@ test.each([
 ])("a pruned solution builds %s", async (_, prune) => {
   // Delete the outer install, so that the pruned copy cannot use it.
   const build = `${prune}; rm -rf "${cwd}/node_modules"; pnpm build; packages/kafka/dist/bin.js --help; ls tooling`;
-  expect(await type(build)).toMatch(/glomers-kafka.*\nconfig\nscenarios\n$/s);
+  expect(await type(build)).toMatch(/glomers-kafka.*\nconfig\nfault-scenarios\n$/s);
 });
 
 test.each([
-  ["glomers.json", "test", ["ci", "glomers", "workbench"]],
+  ["glomers.json", "test", ["ci", "cli", "glomers"]],
   ["packages/protocol/README.md", "test", ["ci", "protocol"]],
   ["packages/txn/src/bin.ts", "maelstrom", ["txn"]],
 ])("after an edit to %s, --affected selects the task %s of %j", async (file, task, names) => {
@@ -83,7 +83,7 @@ test("a copy without the tester builds, tests, lints and releases", async () => 
   const page = readFileSync(join(root, "docs/internals/releasing.md"), "utf8");
   // The pending changesets may name the deleted packages.
   await type("rm -f .changeset/*.md");
-  await type(/## Without the workbench.*?```bash\n(.*?)```/s.exec(page)?.[1] ?? "false");
+  await type(/## Without the tester.*?```bash\n(.*?)```/s.exec(page)?.[1] ?? "false");
   await type("for script in build test typecheck lint format check; do pnpm run $script; done");
   await type("pnpm changeset --patch @gossip-glomers/echo -m 'Echo twice.'; pnpm changeset version");
   const pack =

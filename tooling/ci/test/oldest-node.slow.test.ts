@@ -2,9 +2,9 @@
  * Checks that the minimum Node version is the same everywhere. These tests fake the version; `.ci/old-nodes`
  * runs the executables on real old releases.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { listFolder } from "@gossip-glomers/config/stray-files";
+import { listPackages } from "@gossip-glomers/release/published";
 import { expect, test } from "vitest";
 import { runProgram } from "./run-program.ts";
 
@@ -24,11 +24,7 @@ function runOn(version: string, name: string, ...args: string[]) {
 }
 
 test("every package asks for the root's Node", () => {
-  const paths = ["packages", "tooling"].flatMap((parent) =>
-    listFolder(join(root, parent)).map((name) => join(parent, name, "package.json")),
-  );
-  for (const path of paths.filter((candidate) => existsSync(join(root, candidate)))) {
-    const manifest = JSON.parse(read(path));
+  for (const { path, manifest } of listPackages(root)) {
     if (manifest.private !== true || "engines" in manifest)
       expect(manifest.engines, path).toEqual({ node: engines.node });
   }

@@ -1,4 +1,4 @@
-/** `.ci/repeats`, in a repository whose workbench and two Nodes are stand-ins. */
+/** `.ci/repeats`, in a repository whose CLI and two Nodes are stand-ins. */
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

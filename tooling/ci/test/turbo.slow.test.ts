@@ -5,7 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { listSolutions } from "@gossip-glomers/release/published";
+import { listPackages, listSolutions } from "@gossip-glomers/release/published";
 import { root } from "@gossip-glomers/site/documents";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -59,37 +59,37 @@ function filterReruns(file: string, pattern: RegExp): string[] {
 }
 
 test.each([
-  ["packages/protocol/examples/raft/main.ts", "workbench#build"],
-  ["packages/protocol/docs/messages.md", "workbench#manuals"],
+  ["packages/protocol/examples/raft/main.ts", "cli#build"],
+  ["packages/protocol/docs/messages.md", "cli#manuals"],
   ["packages/kv-client/README.md", "glomers#manuals"],
   ["packages/kafka/src/parts/5a.ts", "playground#build"],
   ["packages/g-counter/attempts/compare-and-set.ts", "ci#test:pages-short"],
-  ["tooling/tester/languages/templates/files/library/guide.md", "workbench#build"],
+  ["tooling/tester/languages/templates/files/library/guide.md", "cli#build"],
   ["tooling/tester/languages/templates/files/library/guide.md", "playground#build"],
   ["tooling/tester/playground/starters/1.ts", "glomers#build"],
-  ["tooling/release/src/packing/relink.ts", "workbench#manuals"],
+  ["tooling/release/src/packing/relink.ts", "cli#manuals"],
   ["tooling/config/tsup.preset.ts", "echo#build"],
   ["tooling/fault-scenarios/src/scenarios.ts", "kafka#test"],
-  ["tooling/tester/test-utils/corpus/INDEX.md", "workbench#test:slow"],
-  ["tooling/tester/core/diagnostics/test/patterns.ts", "workbench#test"],
+  ["tooling/tester/test-utils/corpus/INDEX.md", "cli#test:slow"],
+  ["tooling/tester/core/diagnostics/test/patterns.ts", "cli#test"],
   ["tooling/tester/core/engine/src/challenges/trace-builder.fixture.ts", "report#test"],
   ["tooling/tester/core/engine/src/challenges/challenges.ts", "echo#maelstrom"],
   ["glomers.json", "echo#maelstrom"],
-  [".github/actions/toolchains/action.yml", "guests#test:slow"],
+  [".github/actions/toolchains/action.yml", "host#test:slow"],
   [".github/actions/toolchains/action.yml", "ci#test:real"],
 ])("editing %s reruns %s", (file, task) => {
   expect(listReruns(file)).toContain(task);
 });
 
-test.each(solutions)("editing %s reruns no task of the workbench or of another solution", (name) => {
-  const pattern = new RegExp(`^(workbench|${solutions.join("|")})#`);
+test.each(solutions)("editing %s reruns no task of the CLI or of another solution", (name) => {
+  const pattern = new RegExp(`^(cli|${solutions.join("|")})#`);
   const reruns = filterReruns(`packages/${name}/src/bin.ts`, pattern);
   expect(reruns).toContain(`${name}#maelstrom`);
   expect(reruns.filter((task) => !task.startsWith(`${name}#`))).toEqual([]);
 });
 
 test.each([
-  ["tooling/tester/playground/src/main.tsx", /^workbench#|#maelstrom/],
+  ["tooling/tester/playground/src/main.tsx", /^cli#|#maelstrom/],
   ["tooling/fault-scenarios/src/scenarios.ts", /#(build|maelstrom)/],
   ["tooling/tester/test-utils/src/browser.ts", /#(build|maelstrom)|^(protocol|echo)#/],
   ["tooling/tester/core/diagnostics/test/patterns.ts", /#(build|maelstrom)/],
@@ -137,13 +137,16 @@ test("a slow test of this package that reads the manual is in the task that hash
 describe("a relative path that leaves its package", () => {
   const RELATIVE_PATH = /(?<=["`])(?:\.\.\/)+\.?\w[^"`\s]*/g;
   // Skip `ci` and `site`, whose tasks hash everything that they read, and files that no cached task runs.
-  const EXEMPT_FILES = /^tooling\/(ci|site|templates)\/|\/(bench|fixtures)\/|\.nightly\.test\.ts$/;
+  const EXEMPT_FILES =
+    /^tooling\/(ci|site|tester\/languages\/templates)\/|\/(bench|fixtures)\/|\.nightly\.test\.ts$/;
 
-  const references = tracked
-    .filter((file) => /^(packages|tooling)\/.*\.tsx?$/.test(file) && !EXEMPT_FILES.test(file))
-    .flatMap((file) => {
+  const sources = tracked.filter((file) => /\.tsx?$/.test(file) && !EXEMPT_FILES.test(file));
+  const references = listPackages(root)
+    .flatMap(({ path: folder }) =>
+      sources.filter((file) => file.startsWith(`${folder}/`)).map((file) => ({ file, folder })),
+    )
+    .flatMap(({ file, folder }) => {
       const paths = readFileSync(join(root, file), "utf8").match(RELATIVE_PATH) ?? [];
-      const folder = file.split("/").slice(0, 2).join("/");
       return paths.map((path) => ({ file, folder, target: join(dirname(file), path) }));
     })
     .filter(({ folder, target }) => !`${target}/`.startsWith(`${folder}/`));

@@ -1,7 +1,7 @@
 /**
  * Assembles the package `glomers` in `dist`:
  *
- * - the command line, copied from the workbench's build, and the playground's page;
+ * - the CLI's build, and the playground's page;
  * - the solutions in `packages/<challenge>`, where `glomers challenges` looks for them.
  *
  * `glomers` does not depend on our other packages, so the solutions bundle the libraries, in shared chunks.
@@ -44,13 +44,10 @@ for (const { folder, manifest, outputPath } of solutions) {
   writeFileSync(`dist/${outputPath}/package.json`, JSON.stringify({ name, version, type, bin, main }));
 }
 cpSync(join(import.meta.dirname, "../../../glomers.json"), "dist/glomers.json");
-const workbench = join(nodeModules, "@gossip-glomers/cli/dist");
-// Add the page to the workbench's build, because the tests of `play` run that build.
-cpSync(
-  new URL(import.meta.resolve("@gossip-glomers/playground/page")),
-  join(workbench, "playground.html.br"),
-);
-// Skip the workbench's manuals, because the `manuals` task may be rewriting them. This build takes them from
+const cliBuild = join(nodeModules, "@gossip-glomers/cli/dist");
+// Add the page to the CLI's build, because the tests of `play` run that build.
+cpSync(new URL(import.meta.resolve("@gossip-glomers/playground/page")), join(cliBuild, "playground.html.br"));
+// Skip the CLI's manuals, because the `manuals` task may be rewriting them. This build takes them from
 // the source.
 const isManual = (path: string): boolean => /\/library\/vendor\/.*\.md$/.test(path);
-copyFolder(workbench, "dist", (path) => !isManual(path));
+copyFolder(cliBuild, "dist", (path) => !isManual(path));

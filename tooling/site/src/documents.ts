@@ -1,7 +1,8 @@
 /** The Markdown pages that the documentation tests check, and that the site shows. */
 import { existsSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { listPackages } from "@gossip-glomers/release/published";
 
 export const root: string = resolve(import.meta.dirname, "../../..");
 
@@ -15,17 +16,21 @@ const listPages = (folder: string): readonly string[] =>
     .filter((name) => name.endsWith(".md"))
     .map((name) => join(folder, name));
 
-const listReadmes = (folder: string): readonly string[] =>
-  listFolder(join(root, folder))
-    .map((name) => join(folder, name, "README.md"))
+/** Lists the READMEs of the actions, the packages, and the folders that group packages. */
+function listReadmes(): readonly string[] {
+  const actions = listFolder(join(root, ".github/actions")).map((name) => join(".github/actions", name));
+  const packages = listPackages(root).flatMap(({ path }) => [dirname(path), path]);
+  return [...actions, ...new Set(packages)]
+    .map((folder) => join(folder, "README.md"))
     .filter((path) => existsSync(join(root, path)));
+}
 
 export const documents: readonly Document[] = [
   "README.md",
   "CONTRIBUTING.md",
   ...["docs", "docs/guides", "docs/reference", "docs/internals"].flatMap(listPages),
   ...listPages("packages/protocol/docs"),
-  ...[".github/actions", "packages", "tooling"].flatMap(listReadmes),
+  ...listReadmes(),
 ].map((path) => ({ path, text: readFileSync(join(root, path), "utf8") }));
 
 /** Derives an anchor from a heading as GitHub does. */

@@ -48,7 +48,7 @@ interface Node {
 const directory = createTempDirectory();
 beforeAll(() =>
   copyFileSync(
-    join(findPackage("workbench"), "test/define-workloads/workloads/lock.ts"),
+    join(findPackage("cli"), "test/define-workloads/workloads/lock.ts"),
     join(directory.path, "lock.ts"),
   ),
 );

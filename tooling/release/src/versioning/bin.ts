@@ -29,7 +29,7 @@ async function updatePrivateVersions(): Promise<void> {
   if (version === undefined) return;
   // npm installs the root package from a clone or a git URL. The suffix tells it from the published one.
   writeVersion(rootDir, `${version}-git`);
-  // `glomers --version` prints the workbench's version.
+  // `glomers --version` prints the version of the CLI's package.
   writeVersion(join(rootDir, "tooling/tester/cli"), version);
 }
 

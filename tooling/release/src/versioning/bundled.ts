@@ -2,7 +2,7 @@
 import type { Package } from "@manypkg/get-packages";
 
 /** These packages only build, test and release the others. */
-const TOOL_PACKAGES = ["config", "release", "scenarios", "test-utils"].map(
+const TOOL_PACKAGES = ["config", "fault-scenarios", "release", "test-utils"].map(
   (name) => `@gossip-glomers/${name}`,
 );
 
