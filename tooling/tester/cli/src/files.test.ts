@@ -1,8 +1,5 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { displayPath, writeOutputFile } from "./files.ts";
+import { expect, test } from "vitest";
+import { displayPath } from "./files.ts";
 
 test.each([
   ["/project/store/1", "store/1"],
@@ -12,14 +9,4 @@ test.each([
   ["/", "/"],
 ])("in /project, %s is displayed as %s", (path, displayed) => {
   expect(displayPath(path, "/project")).toBe(displayed);
-});
-
-test("a write that fails leaves no temporary file behind", () => {
-  const folder = mkdtempSync(join(tmpdir(), "glomers-files-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  // The temporary file can be written, but not renamed to the path of a folder.
-  const file = { flag: "--summary", path: join(folder, "summary.md") };
-  mkdirSync(file.path);
-  expect(() => writeOutputFile(file, "text")).toThrow("is not writable");
-  expect(readdirSync(folder)).toEqual(["summary.md"]);
 });

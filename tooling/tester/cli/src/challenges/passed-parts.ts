@@ -14,11 +14,11 @@ import { join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { PART_IDS, type Subject } from "@gossip-glomers/engine";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
-import { writeOutputFile } from "../files.ts";
 import type { InputScope } from "../program/inputs/scope.ts";
 import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
 import { listAliases } from "../program/runtimes/deno-and-bun.ts";
 import { toProcess } from "../program/runtimes/detect.ts";
+import { writeOutputFile } from "../store/output-files.ts";
 import { createForeignFileError } from "../store/prepare-store.ts";
 
 const FILE_NAME = "passed.json";

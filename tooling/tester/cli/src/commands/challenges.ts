@@ -41,11 +41,11 @@ import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { createProgramArgsError } from "../cli/operands.ts";
-import { ensureWritableFolder, findNearestExisting } from "../files.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
 import { Folder } from "../program/find/folder.ts";
 import { envOption, readProgramFlags } from "../program/find/program-options.ts";
 import { resultOptions } from "../result/options.ts";
+import { ensureWritableFolder, findNearestExisting } from "../store/output-files.ts";
 import { prepareStore } from "../store/prepare-store.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
 

@@ -10,8 +10,8 @@ import { getCliNameIn } from "../cli/detect-cli-name.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { exercises } from "../new/exercises.ts";
 import { detectNodeVersion } from "../new/node-version.ts";
-import { type Language, planProject, resolveLanguage } from "../new/project.ts";
-import { type LanguageName, languageNames, type TemplateName } from "../new/template-names.ts";
+import { planProject, resolveLanguage } from "../new/project.ts";
+import { type Language, type LanguageName, languageNames, type TemplateName } from "../new/template-names.ts";
 import { writeProject } from "../new/write-project.ts";
 
 const LIBRARY_ADVICE = `The playground and the write-ups use the glomers library, whose API differs from this template's.

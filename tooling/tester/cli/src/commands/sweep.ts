@@ -20,7 +20,7 @@ import { announceProgram } from "../program/describe-program.ts";
 import type { ChosenProgram } from "../program/find/choose-program.ts";
 import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
 import { withProjectWorkload } from "../program/find/project-defaults.ts";
-import { resolveProgram } from "../program/resolve-program.ts";
+import { resolveWithProgress } from "../program/show-build.ts";
 import { resultOptions } from "../result/options.ts";
 import { REAL_TIME_SECONDS } from "../shrink/budget.ts";
 import { workloadOption } from "../sweep/shared-options.ts";
@@ -191,7 +191,7 @@ Exit codes:
   },
   async run({ program, ...options }, context) {
     announceProgram(program, context);
-    const { subject, load } = await resolveProgram(program, null, context);
+    const { subject, load } = await resolveWithProgress(program, null, context);
     return runSweep({ ...options, subject }, load, nameProgram(program, context));
   },
 });

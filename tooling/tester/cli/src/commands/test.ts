@@ -33,8 +33,8 @@ import type { ChosenProgram } from "../program/find/choose-program.ts";
 import { nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
 import { withProjectWorkload } from "../program/find/project-defaults.ts";
 import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/find/wrong-guess.ts";
-import { resolveProgram } from "../program/resolve-program.ts";
 import { toProcess } from "../program/runtimes/detect.ts";
+import { resolveWithProgress } from "../program/show-build.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
 import { describeTest } from "../result/describe-run.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
@@ -144,7 +144,7 @@ async function testSeeds(
       [error.message, ...advise(needsRealTime(error) ? "needs real time" : null)].join("\n"),
     );
   }
-  const resolving = resolveProgram(program, null, context);
+  const resolving = resolveWithProgress(program, null, context);
   // Do not suggest another program if the build fails, because that is an error in the user's code.
   const hasBuild = toProcess(program.subject, directory).build !== undefined;
   const built = await (hasBuild ? resolving : resolving.catch(addAdvice));

@@ -1,48 +1,13 @@
 /** Builds a program. Only the user's own `--build` goes through a shell. */
 import type { Subject } from "@gossip-glomers/engine";
-import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
+import { runCargoBuild } from "./cargo/build-executable.ts";
 import type { ChosenProgram } from "./find/choose-program.ts";
 import { findPathError } from "./find/config/entry-path.ts";
-import { type BuildControls, runBuild, runCargoBuild } from "./run-build.ts";
+import { type BuildControls, runBuild } from "./run-build.ts";
 
-const TERMINAL_INTERVAL_MS = 1_000;
-
-/** Update rarely in a pipe, where old progress lines cannot be erased. */
-const PIPE_INTERVAL_MS = 15_000;
-
-export const BUILD_NOTICE = "Building your program…";
-
-/**
- * Shows a notice during a build, with the elapsed time and the latest line of output.
- *
- * @param isLogged - if true, piped output shows the notice immediately. Otherwise it shows the notice only if
- * the build is slow.
- */
-export async function showBuild<Result>(
-  build: (controls: BuildControls) => Promise<Result>,
-  isLogged: boolean,
-  { output, directory, env, interruption }: Context,
-): Promise<Result> {
-  const show = (text: string): void => (output.interactive ? output.status(text) : output.printError(text));
-  if (output.interactive || isLogged) show(BUILD_NOTICE);
-  const start = performance.now();
-  let lastLine = "";
-  function showProgress(): void {
-    const seconds = Math.round((performance.now() - start) / 1000);
-    show(`${BUILD_NOTICE} ${seconds} s   ${lastLine}`.slice(0, output.columns).trimEnd());
-  }
-  const timer = setInterval(showProgress, output.interactive ? TERMINAL_INTERVAL_MS : PIPE_INTERVAL_MS);
-  function report(line: string): void {
-    lastLine = line;
-  }
-  try {
-    return await build({ directory, env, signal: interruption.signal, report });
-  } finally {
-    clearInterval(timer);
-    output.status(null);
-  }
-}
+/** Calls `build` with its controls. The caller of a build supplies this, to show progress and to cancel. */
+export type SuperviseBuild = <Result>(build: (controls: BuildControls) => Promise<Result>) => Promise<Result>;
 
 /**
  * Builds the program, and returns the subject to start. For Rust, uses the executable path that Cargo
@@ -50,20 +15,28 @@ export async function showBuild<Result>(
  *
  * @throws {OptionError} with the build's output, if it fails
  */
-export async function buildProgram(program: ChosenProgram, context: Context): Promise<Subject> {
-  const subject = await buildSubject(program, context);
-  const error = findPathError(program, context.directory);
+export async function buildProgram(
+  program: ChosenProgram,
+  directory: string,
+  supervise: SuperviseBuild,
+): Promise<Subject> {
+  const subject = await buildSubject(program, directory, supervise);
+  const error = findPathError(program, directory);
   if (error !== null) throw error;
   return subject;
 }
 
-async function buildSubject({ subject, build }: ChosenProgram, context: Context): Promise<Subject> {
+async function buildSubject(
+  { subject, build }: ChosenProgram,
+  directory: string,
+  supervise: SuperviseBuild,
+): Promise<Subject> {
   const command = subject.build;
   if (command === undefined) return subject;
   if (build?.cargoBinary === undefined) {
-    await showBuild((controls) => runBuild(command, build, controls), true, context);
+    await supervise((controls) => runBuild(command, build, controls));
     return subject;
   }
-  const executable = await showBuild((controls) => runCargoBuild(command, build, controls), true, context);
-  return { ...subject, file: displayPath(executable, context.directory) };
+  const executable = await supervise((controls) => runCargoBuild(command, build, controls));
+  return { ...subject, file: displayPath(executable, directory) };
 }

@@ -4,10 +4,9 @@
  */
 import { existsSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
-import { InvalidValue, type Subject, splitShellWords } from "@gossip-glomers/engine";
+import { InvalidValue, OptionError, type Subject, splitShellWords } from "@gossip-glomers/engine";
 import { hasExecuteBit } from "@gossip-glomers/trace/file-system";
 import { isFile } from "@gossip-glomers/trace/store";
-import { rejectFailedSearchOnWindows } from "../cli/windows.ts";
 
 /**
  * Whether `--bin` is a command line. An existing file takes precedence, as in Maelstrom. A single word is
@@ -50,4 +49,13 @@ export function findOnPath(name: string, directory: string): string | null {
 export function listNamedFiles(line: string, directory: string): readonly string[] {
   const paths = splitShellWords(line).map((word) => resolve(directory, word));
   return paths.filter(isFile);
+}
+
+/**
+ * Call this when a program was not found. The search relies on execute bits and forward slashes, so on Windows its
+ * failure does not mean that the program is missing.
+ */
+export function rejectFailedSearchOnWindows(program: string): void {
+  if (process.platform !== "win32") return;
+  throw new OptionError(`glomers cannot find ${program} on Windows. Run this command in WSL.`);
 }

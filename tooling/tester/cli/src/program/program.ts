@@ -3,18 +3,17 @@
  *
  * 1. **Find.** `find/choose-program.ts` picks a `ChosenProgram`: plain data, for which none of its code has run.
  * 2. **Build.** `resolve-program.ts` runs its build command, and hashes its inputs (`inputs/`).
- * 3. **Load.** `Program.load` locates the executable, or compiles the guest for the worker threads.
+ * 3. **Load.** `Program.load` locates the executable, or compiles the module for the worker threads.
  * 4. **Run.** `run/run-test.ts` takes what was loaded, and makes any number of runs.
  *
  * A command that is given its program, and runs no build command, begins at the third step with `createProgram`.
  */
 import type { Subject } from "@gossip-glomers/engine";
 import type { CopyProject } from "@gossip-glomers/host/node";
-import type { Context } from "../cli/context.ts";
 import { QUICK_COPY } from "./inputs/plan-copy.ts";
 import { inProjectCopy, planProjectCopy, withCopiedCode } from "./project-copy.ts";
 import { resolveExecutable } from "./resolve-executable.ts";
-import { resolveSubject, resolveSubjectPath } from "./resolve-subject.ts";
+import { resolveSubject, resolveSubjectPath, type WorkerKeeper } from "./resolve-subject.ts";
 import type { ResolvedSubject, TestSubject } from "./resolved-subject.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectRuntime } from "./runtimes/detect.ts";
@@ -47,7 +46,12 @@ export interface LoadedProcess {
   readonly resolved: ResolvedSubject;
 }
 
-type Surroundings = Pick<Context, "directory" | "watch"> & Partial<Pick<Context, "output" | "interruption">>;
+export interface Surroundings {
+  readonly directory: string;
+  readonly watch?: WorkerKeeper;
+  readonly interruption?: { readonly signal: AbortSignal };
+  readonly output?: { readonly interactive: boolean; printError(text: string): void };
+}
 
 /** @param subject - the code to load. This function does not run the subject's build command. */
 export function createProgram(

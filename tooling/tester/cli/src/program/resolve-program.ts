@@ -2,12 +2,11 @@
 
 import { resolve } from "node:path";
 import { needsRealTime } from "@gossip-glomers/engine";
-import type { Context } from "../cli/context.ts";
-import { buildProgram, showBuild } from "./build-program.ts";
+import { buildProgram, type SuperviseBuild } from "./build-program.ts";
 import { expandSettings } from "./expand-references.ts";
 import type { ChosenProgram } from "./find/choose-program.ts";
-import { type InputSnapshot, isUnedited, snapshotInputs } from "./inputs/snapshot.ts";
-import { createProgram, type Program } from "./program.ts";
+import { type InputSnapshot, isUnedited, type SnapshotContext, snapshotInputs } from "./inputs/snapshot.ts";
+import { createProgram, type Program, type Surroundings } from "./program.ts";
 import { resolveSubjectPath } from "./resolve-subject.ts";
 import { restoreLibrary } from "./restore-library.ts";
 import { detectLanguage } from "./runtimes/detect.ts";
@@ -30,7 +29,8 @@ export interface BuiltProgram extends ChosenProgram, Program {
 export async function resolveProgram(
   chosen: ChosenProgram,
   store: string | null,
-  context: Context,
+  context: Surroundings & SnapshotContext,
+  supervise: SuperviseBuild,
 ): Promise<BuiltProgram> {
   const { directory } = context;
   // A variable that is not set is a mistake in the command. Report it now, before it can fail a part.
@@ -42,14 +42,14 @@ export async function resolveProgram(
   // Restore the library before the snapshot, because the installed packages affect which files are inputs.
   restoreLibrary(resolve(directory, chosen.subject.file));
   const beforeBuild = await takeSnapshot();
-  const subject = await buildProgram(chosen, context);
+  const subject = await buildProgram(chosen, directory, supervise);
 
   // Do not validate a bundled solution yet, so that a broken one fails only its own parts.
   const path = isSolution ? resolve(directory, subject.file) : await resolveSubjectPath(subject, directory);
   const program = createProgram(subject, context);
   const language = subject.kind === "module" ? detectLanguage(path) : null;
   const isBuiltByLoading = language?.compilation === "project";
-  if (isBuiltByLoading) await showBuild(program.load, true, context).catch(ignoreRealTimeNeed);
+  if (isBuiltByLoading) await supervise(program.load).catch(ignoreRealTimeNeed);
 
   let inputs = beforeBuild;
   if (beforeBuild !== null && (subject.build !== undefined || isBuiltByLoading)) {

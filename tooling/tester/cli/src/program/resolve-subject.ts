@@ -1,5 +1,5 @@
 /**
- * Resolves the subject, which is the code under test: `--bin` to an executable, and `--module` to a guest.
+ * Resolves the subject, which is the code under test: `--bin` to an executable, and `--module` to a worker pool.
  *
  * Commands do this before they create a store or start a node, so that a wrong path is reported as a bad
  * argument (254), and not as a crash of the test.
@@ -17,7 +17,6 @@ import {
   WorkerPool,
 } from "@gossip-glomers/host/node";
 import { escapeControls } from "@gossip-glomers/report/terminal";
-import type { WatchSession } from "../cli/watch-session.ts";
 import { listNamedFiles } from "./command-line.ts";
 import { expandSettings } from "./expand-references.ts";
 import { createModuleError } from "./invalid-option.ts";
@@ -29,16 +28,24 @@ import { detectLanguage, detectRuntime } from "./runtimes/detect.ts";
 import type { ResolvedModule, Runtime } from "./runtimes/runtime.ts";
 import { createSelfTestRunner } from "./self-test.ts";
 
+/** Keeps a worker from one round of watch mode to the next. */
+export interface WorkerKeeper {
+  /** Set once Node has cached the user's modules, after which this process would run stale code. */
+  hasStaleModules: boolean;
+  getWorker(options: WorkerOptions): SimulationWorker;
+  lendWorker(pool: WorkerPool): void;
+}
+
 /**
- * Finds the executable, or builds the guest and loads it into a worker.
+ * Finds the executable, or builds the module and loads it into a worker.
  *
- * @param poolOptions - for a process that loads many guests, such as a test file
+ * @param poolOptions - for a process that loads many modules, such as a test file
  * @throws {OptionError} with a remedy, if the subject cannot be run
  */
 export async function resolveSubject(
   given: Subject,
   directory: string,
-  watch?: WatchSession,
+  watch?: WorkerKeeper,
   controls: BuildControls = { directory, env: process.env },
   poolOptions: Pick<PoolOptions, "sharesWorkers" | "createService" | "copyProject"> = {},
 ): Promise<ResolvedSubject> {

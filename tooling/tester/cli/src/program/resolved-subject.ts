@@ -3,7 +3,7 @@ import type { SourceRoot } from "@gossip-glomers/host/node";
 import type { Executable } from "./executable.ts";
 import type { ResolvedModule } from "./runtimes/runtime.ts";
 
-/** A resolved `--bin` or `--module`: an executable with an absolute path, or a guest with its workers. */
+/** A resolved `--bin` or `--module`: an executable with an absolute path, or a module with its workers. */
 export type ResolvedSubject = ({ readonly kind: "bin" } & Executable) | ResolvedModule;
 
 /**

@@ -7,7 +7,7 @@ import { cpSync, existsSync, lstatSync, mkdirSync, mkdtempSync, renameSync, rmSy
 import { dirname, join } from "node:path";
 import { readProgramFile } from "@gossip-glomers/host/node";
 import { listAncestors } from "@gossip-glomers/trace/file-system";
-import { LIBRARY_PACKAGES } from "../new/project.ts";
+import { LIBRARY_PACKAGES } from "../new/template-names.ts";
 
 const SCOPE = "@gossip-glomers";
 

@@ -6,7 +6,6 @@ import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { OptionError } from "@gossip-glomers/engine";
 import { isExecFormatError } from "@gossip-glomers/simulator/node";
-import type { Table } from "./cargo/crate.ts";
 import { expandReferences } from "./expand-references.ts";
 import type { Build } from "./find/discovery/candidate.ts";
 
@@ -25,29 +24,6 @@ export interface BuildControls {
   readonly report?: (line: string) => void;
   /** Tells the user that a slow build in our own process is still running. */
   readonly showProgress?: ((text: string) => void) | undefined;
-}
-
-/**
- * Returns the absolute path of the executable.
- *
- * @param command - the build command to show in error messages
- * @throws {OptionError} with the build's output, if it fails
- */
-export async function runCargoBuild(command: string, build: Build, controls: BuildControls): Promise<string> {
-  const executable = findCargoExecutable(await runBuild(command, build, controls), build.cargoBinary);
-  if (executable === null) throw new OptionError(`The build did not produce an executable: ${command}`);
-  return executable;
-}
-
-/** Returns the executable that `cargo build --message-format json…` reports on stdout, or null. */
-function findCargoExecutable(stdout: string, binary: string | undefined): string | null {
-  for (const line of stdout.split("\n")) {
-    if (!line.startsWith("{") || !line.includes('"executable":"')) continue;
-    const { target, executable }: Table = JSON.parse(line);
-    const { name }: Table = Object(target);
-    if (name === binary && typeof executable === "string") return executable;
-  }
-  return null;
 }
 
 function startBuild(

@@ -1,4 +1,4 @@
-/** Runs a guest's self-test in a worker, so that it can be stopped if it hangs. */
+/** Runs a language's self-test in a worker, so that it can be stopped if it hangs. */
 import { parseTestArguments } from "@gossip-glomers/engine";
 import {
   type LoadableProgram,

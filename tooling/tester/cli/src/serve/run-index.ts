@@ -1,9 +1,8 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { type RunSummary, readTitle } from "@gossip-glomers/report/html";
-import { readHead } from "@gossip-glomers/trace/file-system";
+import { readBytes, readHead } from "@gossip-glomers/trace/file-system";
 import { findRuns } from "@gossip-glomers/trace/store";
-import { readTail } from "../files.ts";
 import { findCurrentRun } from "../store/find-runs.ts";
 import { isPageOutdated, PAGE_FILE } from "../store/write-page.ts";
 
@@ -103,4 +102,9 @@ function readUnfinishedStatus(directory: string, store: string): RunStatus {
 /** A run's name is `<workload>/<timestamp>`. */
 function getTimestamp({ name }: RunSummary): string {
   return name.slice(name.lastIndexOf("/") + 1);
+}
+
+/** Reads the last bytes of a file, as UTF-8. */
+function readTail(path: string, maxBytes: number): string {
+  return readBytes(path, maxBytes, Math.max(statSync(path).size - maxBytes, 0)).toString();
 }

@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
 import { isRunLinkOrMissing } from "@gossip-glomers/trace/store";
-import { ensureWritableFolder } from "../files.ts";
+import { ensureWritableFolder } from "./output-files.ts";
 
 const LINK_NAMES = ["latest", "current"];
 

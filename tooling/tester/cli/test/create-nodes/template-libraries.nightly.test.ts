@@ -5,8 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { workloadNames } from "@gossip-glomers/engine";
 import { afterAll, describe, expect, it } from "vitest";
-import { LANGUAGES } from "../../src/new/project.ts";
-import { languageNames } from "../../src/new/template-names.ts";
+import { LANGUAGES, languageNames } from "../../src/new/template-names.ts";
 import { createTempDirectory } from "../utils/glomers.ts";
 import {
   BUILD_TIMEOUT_MS,

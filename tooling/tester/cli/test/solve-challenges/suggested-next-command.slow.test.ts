@@ -9,8 +9,8 @@ import { stateVerdict } from "../../src/challenges/print/conclude.ts";
 import { namePart } from "../../src/challenges/print/render-task.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { languageNames } from "../../src/new/template-names.ts";
-import { BUILD_NOTICE } from "../../src/program/build-program.ts";
 import { findPrograms } from "../../src/program/find/discovery/find-programs.ts";
+import { BUILD_NOTICE } from "../../src/program/show-build.ts";
 import { describeWait } from "../../src/watch/watch.ts";
 import {
   allowProcessRun,

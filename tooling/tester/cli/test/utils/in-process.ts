@@ -3,9 +3,9 @@ import { dirname, join, resolve } from "node:path";
 import { returnToUserDirectory } from "@gossip-glomers/host/node";
 import { splitAtTerminator } from "../../src/cli/argv.ts";
 import type { Context, Output } from "../../src/cli/context.ts";
+import { readInputFile } from "../../src/cli/input-file.ts";
 import { Interruption } from "../../src/cli/interruption.ts";
 import { runAndReport, runNestedCommand } from "../../src/commands/run-and-report.ts";
-import { readInputFile } from "../../src/files.ts";
 import { keepWorkersWarm } from "./warm-workers.ts";
 
 const BIN = join(import.meta.dirname, "../../dist/bin.js");

@@ -7,8 +7,8 @@ import { createInterface } from "node:readline";
 import { canTest } from "@gossip-glomers/host/testing/languages";
 import type { Json, WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { LANGUAGES } from "../../src/new/project.ts";
 import type { LanguageName } from "../../src/new/template-names.ts";
+import { LANGUAGES } from "../../src/new/template-names.ts";
 import { useDebianCrates } from "./debian-crates.ts";
 import { environment, fixture, glomers, type TempDirectory } from "./glomers.ts";
 

@@ -1,7 +1,7 @@
 /** Maps each part to a program for `glomers challenges`, or decides to run the solutions instead. */
 import { OptionError, PARTS, type Part } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
-import { rejectFailedSearchOnWindows } from "../../cli/windows.ts";
+import { rejectFailedSearchOnWindows } from "../../program/command-line.ts";
 import { formatSubject } from "../../program/describe-program.ts";
 import {
   type Command,

@@ -2,8 +2,7 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
 import { listAncestors } from "@gossip-glomers/trace/file-system";
-import { LANGUAGES } from "../../new/project.ts";
-import { type LanguageName, languageNames, type TemplateName } from "../../new/template-names.ts";
+import { LANGUAGES, type LanguageName, languageNames, type TemplateName } from "../../new/template-names.ts";
 
 export function findTemplateLanguage(folder: string): TemplateName | null {
   if (existsSync(join(folder, "vendor/protocol/dist/index.js"))) return "library";

@@ -8,7 +8,6 @@ import { isDeepStrictEqual } from "node:util";
 import { OptionError, PARTS, type Subject } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
-import { writeOutputFile } from "../../files.ts";
 import { isWithin } from "../../program/files/project-files.ts";
 import { ENTRY_RULES, introduceEntries, suggestEntry } from "../../program/find/ask-for-program.ts";
 import { CONFIG_FILE, findEntry } from "../../program/find/config/config.ts";
@@ -18,6 +17,7 @@ import { getChallengeNumber } from "../../program/find/config/part-keys.ts";
 import { readConfigText } from "../../program/find/config/read-config.ts";
 import { addEntries, formatEntry } from "../../program/find/config/write-config.ts";
 import { Folder } from "../../program/find/folder.ts";
+import { writeOutputFile } from "../../store/output-files.ts";
 import { draftTable, listUnassigned, type ProgramRequest, type ProgramTable } from "./assign-programs.ts";
 import { listDrafts } from "./draft-entries.ts";
 

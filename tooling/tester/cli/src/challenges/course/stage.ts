@@ -4,7 +4,7 @@ import { OptionError, type Part } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/trace/store";
 import type { Context } from "../../cli/context.ts";
 import { exitCode } from "../../cli/exit-code.ts";
-import { getSourceFile } from "../../new/project.ts";
+import { getTemplate } from "../../new/template-names.ts";
 import type { ChosenProgram } from "../../program/find/choose-program.ts";
 import { resolveSubjectPath } from "../../program/resolve-subject.ts";
 import type { RoundResult } from "../../watch/runner.ts";
@@ -95,6 +95,7 @@ function findCurrent(table: ProgramTable, hasPassed: boolean, reportedPartId: st
 function findSourceFile({ subject, guess }: ChosenProgram, path: string): string | null {
   const { folder } = identifyProgram(path);
   const template = folder === null ? null : findTemplateLanguage(folder);
-  if (guess?.isTemplate && folder !== null && template !== null) return join(folder, getSourceFile(template));
+  if (guess?.isTemplate && folder !== null && template !== null)
+    return join(folder, getTemplate(template).source);
   return subject.kind === "module" && subject.build === undefined && isFile(path) ? path : null;
 }

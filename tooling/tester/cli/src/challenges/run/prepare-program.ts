@@ -4,8 +4,8 @@
  */
 import { needsRealTime } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
-import { showBuild } from "../../program/build-program.ts";
-import { type BuiltProgram, resolveProgram } from "../../program/resolve-program.ts";
+import type { BuiltProgram } from "../../program/resolve-program.ts";
+import { resolveWithProgress, showBuild } from "../../program/show-build.ts";
 import type { Assignment } from "../assign/assign-programs.ts";
 import { rememberIfNamed } from "../assign/remember-program.ts";
 import { addAliases } from "../passed-parts.ts";
@@ -26,7 +26,7 @@ export async function prepareProgram(
   context: Context,
 ): Promise<BuiltProgram> {
   context.output.status(LOADING_NOTICE);
-  const program = await resolveProgram(chosen, store, context);
+  const program = await resolveWithProgress(chosen, store, context);
   // Show the notice again, because a build may have replaced it.
   context.output.status(LOADING_NOTICE);
   const { origin, language, inputs } = program;

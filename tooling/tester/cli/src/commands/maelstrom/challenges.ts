@@ -30,10 +30,11 @@ import { addUnsolvedParts, exitCodeForResults, tabulateParts } from "../../chall
 import { getCliName } from "../../cli/cli-name.ts";
 import { defineCommand } from "../../cli/command.ts";
 import { exitCode } from "../../cli/exit-code.ts";
-import { displayPath, prepareOutputFile, writeOutputFile } from "../../files.ts";
+import { displayPath } from "../../files.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
 import { type MaelstromTask, runPartOnMaelstrom } from "../../maelstrom/run-part.ts";
 import { resolveBin } from "../../program/resolve-executable.ts";
+import { prepareOutputFile, writeOutputFile } from "../../store/output-files.ts";
 import { prepareStore } from "../../store/prepare-store.ts";
 
 export const maelstromChallenges = defineCommand({

@@ -8,7 +8,7 @@ import { fenceMarkdown } from "@gossip-glomers/report/terminal";
 import { flagValue } from "@gossip-glomers/trace";
 import { defineCommand } from "../../cli/command.ts";
 import { exitCode } from "../../cli/exit-code.ts";
-import { displayPath, type OutputFile, prepareOutputFile, writeOutputFile } from "../../files.ts";
+import { displayPath } from "../../files.ts";
 import { recheck, renderRecheck } from "../../maelstrom/recheck.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
 import {
@@ -23,6 +23,7 @@ import {
   renderMaelstromVerdict,
 } from "../../maelstrom/verdict.ts";
 import { resolveBin } from "../../program/resolve-executable.ts";
+import { type OutputFile, prepareOutputFile, writeOutputFile } from "../../store/output-files.ts";
 import { prepareStore } from "../../store/prepare-store.ts";
 
 const OWN_OPTIONS_GROUP = "Options added by glomers:";

@@ -5,7 +5,8 @@ import { findRealTimeNeed, type RealTimeNeed, type Subject } from "@gossip-glome
 import { createUnsupportedError, loadRustBuild, type RustBuild } from "@gossip-glomers/host/node";
 import { isWithin } from "../files/project-files.ts";
 import { type Build, formatBuild } from "../find/discovery/candidate.ts";
-import { type BuildControls, runCargoBuild } from "../run-build.ts";
+import type { BuildControls } from "../run-build.ts";
+import { runCargoBuild } from "./build-executable.ts";
 import type { CargoBinary } from "./crate.ts";
 import { planPlainBuild, planProcessLaunch, planVirtualBuild } from "./plan-build.ts";
 import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-folder.ts";
@@ -52,9 +53,9 @@ export async function buildCargoProcess(
   const controls = { directory, env: process.env };
   const isSupported = (await findToolchainNeed(binary)) === null;
   // Ignore a failure here. The normal build below either succeeds or reports the error.
-  const guest = isSupported ? await runVirtualBuild(binary, null, controls).catch(() => null) : null;
-  if (guest !== null && !dependsOnItsPlace(guest))
-    return { file: guest.executable, build: formatBuild(planVirtualBuild(binary, directory)) };
+  const virtualBuild = isSupported ? await runVirtualBuild(binary, null, controls).catch(() => null) : null;
+  if (virtualBuild !== null && !dependsOnItsPlace(virtualBuild))
+    return { file: virtualBuild.executable, build: formatBuild(planVirtualBuild(binary, directory)) };
   const { build } = planProcessLaunch(binary, directory);
   return { file: await runCargo(binary, build, controls), build: formatBuild(build) };
 }

@@ -1,7 +1,7 @@
 /** Classifies a project's files as sources, manifests or executables. */
 
 import { statSync } from "node:fs";
-import { basename, extname, join } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import { readProgramFile } from "@gossip-glomers/host/node";
 import { hasExecuteBit } from "@gossip-glomers/trace/file-system";
 
@@ -66,4 +66,23 @@ export function readSource({ root }: Pick<SourceTree, "root">, path: string): st
   } catch {
     return "";
   }
+}
+
+/** Lists the folders at and above a file, from the nearest to the root. */
+export function listParentFolders(file: string): readonly string[] {
+  const folders: string[] = [];
+  for (let folder = file; folder !== dirname(folder); ) {
+    folder = dirname(folder);
+    folders.push(folder);
+  }
+  return folders;
+}
+
+/** Lists the file's ancestor folders that contain the given manifest, nearest first. */
+export function listProjectFolders(
+  { manifests }: SourceTree,
+  file: string,
+  manifest: string,
+): readonly string[] {
+  return listParentFolders(file).filter((folder) => manifests.includes(join(folder, manifest)));
 }

@@ -16,7 +16,7 @@ import {
 } from "./choose-program.ts";
 import { CONFIG_FILE } from "./config/config.ts";
 import { formatEntry } from "./config/write-config.ts";
-import { selectLaunch } from "./discovery/candidate.ts";
+import { selectLaunch } from "./discovery/found-program.ts";
 import { isNamedForGoal, type RankedProgram } from "./discovery/rank-programs.ts";
 
 const MAX_LISTED_PROGRAMS = 20;

@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { formatSubject } from "../describe-program.ts";
 import { chooseProgram, NO_FLAGS } from "./choose-program.ts";
 import { Folder } from "./folder.ts";
 import { rememberPrograms } from "./remembered.ts";
@@ -27,9 +27,10 @@ function choose(
     rememberPrograms([{ row: id, workload, subject: { kind: "bin", file, args: [] } }], place);
   }
   const choice = chooseProgram(NO_FLAGS, toGoal(part), new Folder(place));
-  return "subject" in choice
-    ? formatSubject(choice.entry)
-    : choice.contenders.map(({ candidate }) => candidate.entry);
+  if (!("subject" in choice)) return choice.contenders.map(({ candidate }) => candidate.entry);
+  const { entry } = choice;
+  const args = entry.args.length === 0 ? [] : ["--", ...entry.args];
+  return [...toSubjectArguments(entry), ...args].map(shellQuote).join(" ");
 }
 
 const NODE = '"init_ok dest in_reply_to"';

@@ -16,16 +16,9 @@ import { type Subject, splitShellWords } from "@gossip-glomers/engine";
 import { isWithin } from "../files/project-files.ts";
 import { isSource } from "../files/source-tree.ts";
 import { type ConfigEntry, findEntry, listGoalParts } from "./config/config.ts";
-import {
-  type Build,
-  type Candidate,
-  formatBuild,
-  type Launch,
-  type ProgramOptions,
-  selectLaunch,
-  withEnv,
-} from "./discovery/candidate.ts";
+import { type Build, formatBuild, type Launch, type ProgramOptions, withEnv } from "./discovery/candidate.ts";
 import type { FolderContents } from "./discovery/find-programs.ts";
+import { type Candidate, selectLaunch } from "./discovery/found-program.ts";
 import { type Goal, rateClaim, readClaim } from "./discovery/name-fit.ts";
 import {
   compareScores,

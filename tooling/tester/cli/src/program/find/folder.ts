@@ -1,15 +1,15 @@
 import { join, relative, resolve } from "node:path";
 import { getOrAdd } from "@gossip-glomers/trace";
 import { hasExecuteBit, readHead } from "@gossip-glomers/trace/file-system";
-import type { Context } from "../../cli/context.ts";
 import { isLargeProject } from "../files/large-project.ts";
 import { listEntries, MAX_FOLDERS } from "../files/project-files.ts";
-import { createSourceTree } from "../files/source-tree.ts";
+import { createSourceTree, listParentFolders } from "../files/source-tree.ts";
+import type { Place } from "../place.ts";
 import type { Config } from "./config/config.ts";
 import { expandHome } from "./config/expand-home.ts";
 import { readConfig } from "./config/read-config.ts";
-import { type Candidate, listParentFolders } from "./discovery/candidate.ts";
 import { type FolderContents, findCandidates, findPrograms } from "./discovery/find-programs.ts";
+import type { Candidate } from "./discovery/found-program.ts";
 import { listRememberedPrograms, type RememberedProgram } from "./remembered.ts";
 
 /** Searching a large project takes seconds, so a process does it only once. */
@@ -20,12 +20,12 @@ const largeContents = new Map<string, FolderContents>();
  * program, the scan may never run.
  */
 export class Folder {
-  readonly #place: Pick<Context, "directory" | "env">;
+  readonly #place: Place;
   #contents: FolderContents | undefined;
   #config: Config | null | undefined;
   #supposedRecord: readonly RememberedProgram[] | undefined;
 
-  constructor(place: Pick<Context, "directory" | "env">) {
+  constructor(place: Place) {
     this.#place = place;
   }
 

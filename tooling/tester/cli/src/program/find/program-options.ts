@@ -9,7 +9,7 @@ import {
 } from "@gossip-glomers/engine";
 import type { CommandLine } from "../../cli/command.ts";
 import type { Context } from "../../cli/context.ts";
-import { rejectFailedSearchOnWindows } from "../../cli/windows.ts";
+import { rejectFailedSearchOnWindows } from "../command-line.ts";
 import { createNoChoiceError, introduceEntries, pickProgram, suggestEntry } from "./ask-for-program.ts";
 import { type ChosenProgram, chooseProgram, type ProgramFlags } from "./choose-program.ts";
 import { listGoalParts } from "./config/config.ts";

@@ -3,12 +3,12 @@ import { join, resolve } from "node:path";
 import { OptionReader, workloadNames } from "@gossip-glomers/engine";
 import { statIfPresent } from "@gossip-glomers/trace/file-system";
 import type { Command, CommandLine } from "../../cli/command.ts";
-import { getSourceFile } from "../../new/project.ts";
+import { getTemplate } from "../../new/template-names.ts";
 import { findModulePath } from "../resolve-subject.ts";
 import { guessProgram, NO_FLAGS } from "./choose-program.ts";
-import { type Candidate, forChallenge } from "./discovery/candidate.ts";
 import { hasWorkloadSigns } from "./discovery/code-signs.ts";
 import { findPrograms } from "./discovery/find-programs.ts";
+import { type Candidate, forChallenge } from "./discovery/found-program.ts";
 import { identifyTemplate, type Template } from "./discovery/template.ts";
 import { Folder } from "./folder.ts";
 
@@ -98,7 +98,7 @@ async function findNamedProject(file: string, { directory, env }: CommandLine): 
   const path = await findModulePath(file, directory);
   if (path === null) return null;
   // If the path is a folder, it must be a Go package.
-  const entry = statIfPresent(path)?.isDirectory() ? join(path, getSourceFile("go")) : path;
+  const entry = statIfPresent(path)?.isDirectory() ? join(path, getTemplate("go").source) : path;
   const template = identifyTemplate("/", entry.slice(1));
   if (template === null) return null;
   const root = resolve("/", template.folder);

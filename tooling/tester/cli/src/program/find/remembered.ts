@@ -12,10 +12,8 @@ import type { Subject } from "@gossip-glomers/engine";
 import { hideSecrets, type Secret } from "@gossip-glomers/trace";
 import { writeAtomically } from "@gossip-glomers/trace/file-system";
 import { listSecrets } from "@gossip-glomers/trace/store";
-import type { Context } from "../../cli/context.ts";
+import type { Place } from "../place.ts";
 import { isInOurSolution } from "./our-solutions.ts";
-
-type Place = Pick<Context, "directory" | "env">;
 
 export interface RememberedProgram {
   /** The part's id. The field name is part of the file format. */

@@ -7,8 +7,8 @@ import { ifAccessible, statIfPresent } from "@gossip-glomers/trace/file-system";
 import { listCodeFiles, selectLiveFiles } from "../files/code-files.ts";
 import { listEntries, listProjectFiles } from "../files/project-files.ts";
 import { createSourceTree, readSource } from "../files/source-tree.ts";
-import type { Candidate } from "../find/discovery/candidate.ts";
 import { findCandidates } from "../find/discovery/find-programs.ts";
+import type { Candidate } from "../find/discovery/found-program.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
 
 /**

@@ -58,9 +58,9 @@ function findProjectRoot({ kind }: Subject, path: string, codeRoot: string, dire
 }
 
 /**
- * Returns the location of the program's code: a script's folder, or a guest's Go module or npm package. For a
- * compiled executable, returns the executable's path, because source edits have no effect until the next
- * build.
+ * Returns the location of the program's code: a script's folder, or the Go module or npm package of a
+ * `--module`. For a compiled executable, returns the executable's path, because source edits have no effect
+ * until the next build.
  */
 async function findCodeRoot(subject: Subject, path: string, directory: string): Promise<string> {
   if (runsCommand(subject, directory)) return directory;

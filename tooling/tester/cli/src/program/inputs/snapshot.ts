@@ -7,8 +7,8 @@ import { createHash } from "node:crypto";
 import { basename, relative } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
 import { toReference } from "@gossip-glomers/trace";
-import type { Context } from "../../cli/context.ts";
 import { isWithin } from "../files/project-files.ts";
+import type { Place } from "../place.ts";
 import { DiskCache, hashFile } from "./disk-cache.ts";
 import { type Inputs, listInputs } from "./list-inputs.ts";
 import { findInputScope, type InputScope } from "./scope.ts";
@@ -52,7 +52,11 @@ export interface InputSnapshot extends Digests {
   readonly aliases?: readonly InputSnapshot[];
 }
 
-type Place = Pick<Context, "directory" | "env" | "version" | "buildId">;
+export interface SnapshotContext extends Place {
+  /** The version of `glomers`. It is part of the digest, as is `buildId`. */
+  readonly version: string;
+  readonly buildId?: string | undefined;
+}
 
 /**
  * Returns null if the program does not exist.
@@ -62,7 +66,7 @@ type Place = Pick<Context, "directory" | "env" | "version" | "buildId">;
 export async function snapshotInputs(
   subject: Subject,
   store: string,
-  context: Place,
+  context: SnapshotContext,
   disk: DiskCache = new DiskCache(),
 ): Promise<InputSnapshot | null> {
   const scope = await findInputScope(subject, store, context.directory).catch((error: unknown) => {
@@ -77,7 +81,7 @@ function digestInputs(
   inputs: Inputs,
   subject: Subject,
   scope: InputScope,
-  context: Place,
+  context: SnapshotContext,
   disk: DiskCache,
 ): Digests {
   // Hash base names only, so that a copy of the code has the same digest.
@@ -115,7 +119,7 @@ function digestInputs(
 }
 
 function selectUsedVariables(
-  env: Context["env"],
+  env: NodeJS.ProcessEnv,
   { mentions }: Inputs,
   subject: Subject,
 ): [string, string | undefined][] {

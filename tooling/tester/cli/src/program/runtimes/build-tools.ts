@@ -5,8 +5,7 @@
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { CompilerOutput } from "@gossip-glomers/host/node";
-import { createSourceTree, readSource } from "../files/source-tree.ts";
-import { listParentFolders } from "../find/discovery/candidate.ts";
+import { createSourceTree, listParentFolders, readSource } from "../files/source-tree.ts";
 import { mayNameTool, readTools } from "../find/package-manifest.ts";
 
 const BUILD_FILES =

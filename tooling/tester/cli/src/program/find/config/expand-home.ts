@@ -6,11 +6,9 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { type Subject, shellQuote } from "@gossip-glomers/engine";
-import type { Context } from "../../../cli/context.ts";
+import type { Place } from "../../place.ts";
 import { replaceTildes } from "./commands.ts";
 import type { Config } from "./config.ts";
-
-type Place = Pick<Context, "directory" | "env">;
 
 export function locateHome({ directory, env }: Place): string {
   return resolve(directory, env.HOME || homedir());

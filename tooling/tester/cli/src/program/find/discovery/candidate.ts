@@ -1,7 +1,5 @@
-import { dirname, join } from "node:path";
+/** The commands that build and start a program. */
 import type { Subject } from "@gossip-glomers/engine";
-import type { SourceTree } from "../../files/source-tree.ts";
-import type { CodeSigns } from "./code-signs.ts";
 
 /** The values of `--bin` or `--module`, and of `--build`. */
 export type ProgramOptions = Omit<Subject, "args">;
@@ -30,23 +28,6 @@ export interface Launch {
   readonly build: Build | null;
 }
 
-/** A program that was found in a folder. */
-export interface Candidate extends CodeSigns {
-  /** The file in which the program starts, relative to the folder. */
-  readonly entry: string;
-  readonly launch: Launch;
-  /** An alternative to `launch`. For example, if `launch` uses virtual time, this may run a real process. */
-  readonly fallback: Launch | null;
-  /**
-   * How `glomers challenges` runs Python, Rust, Deno and Bun programs in virtual time. If the program needs
-   * files or sockets, the challenge falls back to real time. `test` and `sweep` have no such fallback, so
-   * they default to the real-time `launch`.
-   */
-  readonly challengeLaunch?: Launch;
-  /** The names that the user's build may give the executable. */
-  readonly binaryNames: readonly string[];
-}
-
 export function createLaunch(kind: Subject["kind"], file: string): Launch {
   return { options: { kind, file }, start: { kind, file }, build: null };
 }
@@ -58,43 +39,6 @@ export function createSourceLaunch(entry: string, executable: string, build: Bui
 
 export function withEnv(launch: Launch, env: Subject["env"]): Launch {
   return env === undefined ? launch : { ...launch, options: { ...launch.options, env } };
-}
-
-/**
- * Switches the candidate to its `challengeLaunch`, and keeps the original launch as the fallback. Both
- * launches get the user's environment variables.
- */
-export function forChallenge(candidate: Candidate): Candidate {
-  const { launch, challengeLaunch } = candidate;
-  if (challengeLaunch === undefined) return candidate;
-  return { ...candidate, launch: withEnv(challengeLaunch, launch.options.env), fallback: launch };
-}
-
-/**
- * Returns `launch`, unless the user replaced our Cargo build with `--build`. In that case we return
- * `fallback`, because it runs the user's executable rather than a virtual-time build.
- */
-export function selectLaunch({ launch, fallback }: Candidate, ownBuild: string | null): Launch {
-  return ownBuild !== null && fallback?.build?.cargoBinary !== undefined ? fallback : launch;
-}
-
-/** Lists the folders at and above a file, from the nearest to the root. */
-export function listParentFolders(file: string): readonly string[] {
-  const folders: string[] = [];
-  for (let folder = file; folder !== dirname(folder); ) {
-    folder = dirname(folder);
-    folders.push(folder);
-  }
-  return folders;
-}
-
-/** Lists the file's ancestor folders that contain the given manifest, nearest first. */
-export function listProjectFolders(
-  { manifests }: SourceTree,
-  file: string,
-  manifest: string,
-): readonly string[] {
-  return listParentFolders(file).filter((folder) => manifests.includes(join(folder, manifest)));
 }
 
 /**

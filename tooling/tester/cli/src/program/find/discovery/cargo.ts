@@ -4,9 +4,10 @@ import { isWorkspace, listBinaries, MANIFEST } from "../../cargo/crate.ts";
 import { tryCargoBinary } from "../../cargo/find-binary.ts";
 import { planProcessLaunch } from "../../cargo/plan-build.ts";
 import { isWithin } from "../../files/project-files.ts";
-import { readSource, type SourceTree } from "../../files/source-tree.ts";
-import { type Candidate, createLaunch, listProjectFolders } from "./candidate.ts";
+import { listProjectFolders, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { createLaunch } from "./candidate.ts";
 import { canReply, readCodeSigns, readFileSigns, type SourceText } from "./code-signs.ts";
+import type { Candidate } from "./found-program.ts";
 
 const MODULE_DECLARATION = /\bmod\s+\w+\s*;|\binclude!/;
 

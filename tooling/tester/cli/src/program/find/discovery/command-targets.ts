@@ -4,9 +4,9 @@
  */
 import { basename, dirname, join, normalize } from "node:path";
 import { isWithin } from "../../files/project-files.ts";
-import { readSource, type SourceTree } from "../../files/source-tree.ts";
-import { type Candidate, listProjectFolders } from "./candidate.ts";
+import { listProjectFolders, readSource, type SourceTree } from "../../files/source-tree.ts";
 import { hasWorkloadSigns, NO_SIGNS } from "./code-signs.ts";
+import type { Candidate } from "./found-program.ts";
 import type { OwnerCommand } from "./owner-commands.ts";
 
 export interface CommandTarget {

@@ -1,15 +1,10 @@
 import { createHash } from "node:crypto";
 import { basename, dirname, join } from "node:path";
 import { getOrAdd } from "@gossip-glomers/trace";
-import { readSource, type SourceTree } from "../../files/source-tree.ts";
-import {
-  type Candidate,
-  createLaunch,
-  createSourceLaunch,
-  type Launch,
-  listProjectFolders,
-} from "./candidate.ts";
+import { listProjectFolders, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { createLaunch, createSourceLaunch, type Launch } from "./candidate.ts";
 import { readCodeSigns, type SourceText } from "./code-signs.ts";
+import type { Candidate } from "./found-program.ts";
 
 interface GoFile extends SourceText {
   readonly folder: string;

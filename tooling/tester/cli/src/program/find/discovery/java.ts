@@ -1,9 +1,10 @@
 import { basename, join } from "node:path";
 import { hasExecuteBit } from "@gossip-glomers/trace/file-system";
 import { isWithin } from "../../files/project-files.ts";
-import { readSource, type SourceTree } from "../../files/source-tree.ts";
-import { type Candidate, createSourceLaunch, joinWords, listProjectFolders, toOperand } from "./candidate.ts";
+import { listProjectFolders, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { createSourceLaunch, joinWords, toOperand } from "./candidate.ts";
 import { readCodeSigns } from "./code-signs.ts";
+import type { Candidate } from "./found-program.ts";
 
 interface JavaBuild {
   readonly command: readonly string[];

@@ -8,13 +8,13 @@
  *
  * In a `glomers new` project, only the first kind can override the template's node.
  */
-import { LANGUAGES } from "../../../new/project.ts";
-import { languageNames } from "../../../new/template-names.ts";
+import { LANGUAGES, languageNames } from "../../../new/template-names.ts";
 import { isWithin } from "../../files/project-files.ts";
-import { type Candidate, forChallenge, withEnv } from "./candidate.ts";
+import { withEnv } from "./candidate.ts";
 import { hasWorkloadSigns } from "./code-signs.ts";
 import type { CommandTarget } from "./command-targets.ts";
 import type { FolderContents } from "./find-programs.ts";
+import { type Candidate, forChallenge } from "./found-program.ts";
 import {
   type Claim,
   type Fit,

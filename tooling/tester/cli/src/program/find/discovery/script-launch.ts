@@ -3,18 +3,12 @@ import { extname, join } from "node:path";
 import { chooseOtherRuntime, isPythonProgram } from "@gossip-glomers/host/node";
 import { hasExecuteBit } from "@gossip-glomers/trace/file-system";
 import type { SourceTree } from "../../files/source-tree.ts";
+import { listParentFolders } from "../../files/source-tree.ts";
 import { COMMANDS } from "../../runtimes/deno-and-bun.ts";
 import { formatPythonProcess } from "../../runtimes/python.ts";
-import {
-  type Candidate,
-  createLaunch,
-  createSourceLaunch,
-  joinWords,
-  type Launch,
-  listParentFolders,
-  toOperand,
-} from "./candidate.ts";
+import { createLaunch, createSourceLaunch, joinWords, type Launch, toOperand } from "./candidate.ts";
 import type { SourceText } from "./code-signs.ts";
+import type { Candidate } from "./found-program.ts";
 
 export const JAVASCRIPT = /\.[cm]?[jt]s$/;
 

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { join, normalize } from "node:path";
 import { TEMPLATE_LIBRARY_OPENING } from "@gossip-glomers/host/node";
-import { TEMPLATES } from "../../../new/project.ts";
+import { TEMPLATES } from "../../../new/template-names.ts";
 import { readSource } from "../../files/source-tree.ts";
 
 /**
