@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect, onTestFinished, test } from "vitest";
 
-const module = JSON.stringify(new URL("./watchdog.ts", import.meta.url).href);
+const module = JSON.stringify(new URL("./watchdog.fixture.ts", import.meta.url).href);
 
 function start(code: string) {
   const text = `import { watchRun } from ${module}; ${code}`;

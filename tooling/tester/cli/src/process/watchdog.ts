@@ -12,7 +12,7 @@
  *
  * It also interrupts the main thread to check the memory, because a checker blocks the event loop too.
  *
- * Guests run in worker threads, which the main thread can watch and end by itself.
+ * Programs in virtual time run in worker threads, which the main thread can watch and end by itself.
  */
 import { closeSync } from "node:fs";
 import { Worker } from "node:worker_threads";

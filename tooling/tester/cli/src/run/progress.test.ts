@@ -1,7 +1,8 @@
 import { type Progress, seconds } from "@gossip-glomers/simulator";
 import { describe, expect, it } from "vitest";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
-import { createProgressObserver, formatProgress } from "./progress.ts";
+import { formatProgress } from "./format-progress.ts";
+import { createProgressObserver } from "./progress.ts";
 
 function after(elapsed: number, ok: number, more: Partial<Progress> = {}): Progress {
   return { elapsed: seconds(elapsed), ok, fail: 0, info: 0, inFlight: 0, partitioned: false, ...more };

@@ -3,13 +3,13 @@ import {
   type Conditions,
   createCrashedOutcome,
   getFirstConditions,
+  PARTS,
   parseTestArguments,
   planRuns,
   type Signs,
 } from "@gossip-glomers/engine";
-import { expect, it } from "vitest";
+import { assert, expect, it } from "vitest";
 import { createBuiltInTest } from "../../run/test.ts";
-import { getPart } from "../results.fixture.ts";
 import { executePlan, type MadeAttempt, type Position, type Runner } from "./execute-plan.ts";
 
 const TEST = createBuiltInTest(
@@ -43,7 +43,8 @@ async function retry(first: Conditions, signs: Signs) {
     },
     async close() {},
   };
-  const part = getPart("1");
+  const part = PARTS.find(({ id }) => id === "1");
+  assert(part !== undefined);
   await executePlan({
     part,
     plan: planRuns(part, { isOfficialOnly: true }),

@@ -19,16 +19,16 @@ import type { TestSubject } from "../../program/resolved-subject.ts";
 import { listCandidateFiles, mayCarryState } from "../../run/carried-files.ts";
 import type { CrashWatch } from "../../run/crash-watch.ts";
 import { listWrittenFiles, withHiddenFiles } from "../../run/folder-view.ts";
+import { renderEarlyHeadline } from "../../run/format-progress.ts";
 import { hasIdleCore } from "../../run/machine-load.ts";
-import { renderEarlyHeadline } from "../../run/progress.ts";
 import { runInMemory, runIntoStore, type UnsavedRun } from "../../run/run-and-store.ts";
 import type { RunControls } from "../../run/run-test.ts";
 import { createBuiltInTest, isPreemptible } from "../../run/test.ts";
 import { listNodes } from "../part-options.ts";
 import type { ExecutedRun } from "./execute-plan.ts";
 import { LiveFigures } from "./live-figures.ts";
-import { captionRun, observeRun, type PartProgress, type ProgressListener } from "./part-progress.ts";
 import type { BackgroundControls } from "./run-beside.ts";
+import { captionRun, observeRun, type RunListener, type RunProgress } from "./run-progress.ts";
 import type { PartContext, PartTask } from "./task.ts";
 
 export interface StartOptions {
@@ -72,7 +72,7 @@ export function createExecutor(
     version,
     watch,
   }: Pick<PartContext, "directory" | "interruption" | "version" | "watch">,
-  onProgress: ProgressListener,
+  onProgress: RunListener,
 ): Executor {
   const { seed } = task;
   const startedAtMs = Date.now();
@@ -118,7 +118,7 @@ export function createExecutor(
     ];
 
     const caption = captionRun(task.part, planned);
-    function report(progress: PartProgress): void {
+    function report(progress: RunProgress): void {
       if (planned.name === current?.name) onProgress({ ...progress, known, caption, figures });
     }
     async function beforeJudging() {

@@ -3,7 +3,6 @@ import { seconds } from "@gossip-glomers/simulator";
 import type { Datum, Operation, TraceSink } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { type FigureWatch, LiveFigures } from "./live-figures.ts";
-import { renderForPipe, renderForTerminal } from "./part-progress.ts";
 
 function findPart(id: string): Part {
   const part = PARTS.find((candidate) => candidate.id === id);
@@ -82,24 +81,8 @@ test("a part without latency limits has no figures", () => {
   expect(planRuns(part).filter((run) => new LiveFigures(part).watch(run, options) !== null)).toEqual([]);
 });
 
-test("a terminal shows the figures in rows that fit, and a pipe shows only the plain count", () => {
-  const progress = {
-    stage: "test",
-    cost: "5 messages/op",
-    text: "1 s",
-    figures: ["a figure", "x".repeat(99)],
-  };
-  expect(renderForTerminal("3e ", progress, 20)).toBe(`3e test   1 s\n   a figure\n   ${"x".repeat(17)}`);
-  expect(renderForPipe("3e ", progress)).toBe("  3e test   5 messages/op   1 s");
-});
-
 test("shows no latency while no read has succeeded", () => {
   const official = watch(new LiveFigures(findPart("3e")), "official");
   for (let value = 0; value < 100; value += 1) writeOperation(official, value / 10, "broadcast", value);
   expect(official.describe(seconds(10)).join("\n")).not.toContain("Latency");
-});
-
-test("a narrow terminal shows a number whole, or not at all", () => {
-  const progress = { text: "test", figures: ["messages per operation 17.8"] };
-  expect(renderForTerminal("3e ", progress, 28)).toBe("3e test\n   messages per operation");
 });

@@ -21,9 +21,9 @@ import type { TestSubject } from "../../program/resolved-subject.ts";
 import { createExecutor } from "./create-executor.ts";
 import { type Execution, executePlan, listEvidence, type Position, type Runner } from "./execute-plan.ts";
 import { makeAttempts } from "./make-attempts.ts";
-import { captionRun, type ProgressListener } from "./part-progress.ts";
 import { createProcessRun, type ProcessRun } from "./process-run.ts";
 import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
+import { captionRun, type RunListener } from "./run-progress.ts";
 import type { PartContext, PartTask } from "./task.ts";
 import { createVirtualRunner } from "./virtual-runner.ts";
 
@@ -38,7 +38,7 @@ export async function makeRuns(
   task: PartTask,
   program: Program<TestSubject>,
   context: PartContext,
-  onProgress: ProgressListener,
+  onProgress: RunListener,
 ): Promise<Execution> {
   const { part, isOfficialOnly, isVirtualOnly, overlapsWith } = task;
   const { directory, waitUntilAlone } = context;

@@ -35,7 +35,6 @@ import {
   wrapText,
 } from "@gossip-glomers/report/terminal";
 import { getCommandColumns } from "../../cli/command-layout.ts";
-import type { Output } from "../../cli/context.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { warnOfRealModules } from "../../run/real-modules.ts";
 import type { CompletedRun } from "../../run/run-test.ts";
@@ -43,16 +42,7 @@ import { debugCommandFor } from "../../store/blame.ts";
 import { readCodeFile } from "../../store/code-file.ts";
 import { writePage } from "../../store/write-page.ts";
 import type { Report } from "../part-result.ts";
-
-/** How a failure is printed. Must be JSON-serializable, because a child process may render it. */
-export interface Presentation extends Pick<Output, "colours" | "columns" | "interactive"> {
-  readonly isVerbose: boolean;
-  /**
-   * Whether the program is the user's own. The output then ends with a conclusion, and a single command to
-   * rerun the test.
-   */
-  readonly isOwnProgram: boolean;
-}
+import type { Presentation } from "./task.ts";
 
 interface Failure {
   readonly part: Part;

@@ -1,7 +1,7 @@
 import { nameRun, PARTS, planRuns } from "@gossip-glomers/engine";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
-import { captionRun } from "./part-progress.ts";
+import { captionRun } from "./run-progress.ts";
 import { StatusBoard } from "./status-board.ts";
 
 beforeEach(() => void vi.useFakeTimers());

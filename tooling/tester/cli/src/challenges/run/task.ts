@@ -1,6 +1,4 @@
 import type { Overlap, Part, Subject } from "@gossip-glomers/engine";
-import type { Context } from "../../cli/context.ts";
-import type { Presentation } from "./render-failure.ts";
 
 /** A part to run. Must be JSON-serializable, because a child process may run it. */
 export interface PartTask {
@@ -24,7 +22,25 @@ export interface PartTask {
   readonly presentation: Presentation;
 }
 
-export interface PartContext extends Pick<Context, "directory" | "interruption" | "version" | "watch"> {
+/** How a failure is printed. */
+export interface Presentation {
+  readonly colours: boolean;
+  readonly columns: number;
+  readonly interactive: boolean;
+  readonly isVerbose: boolean;
+  /**
+   * Whether the program is the user's own. The output then ends with a conclusion, and a single command to
+   * rerun the test.
+   */
+  readonly isOwnProgram: boolean;
+}
+
+export interface PartContext {
+  readonly directory: string;
+  readonly interruption: { readonly signal: AbortSignal };
+  readonly version: string;
+  /** Present in a round of `--watch`. */
+  readonly watch?: { readonly claimRun: (folder: string) => void };
   /**
    * Whether the user will see this part's failure report. The answer may depend on parts that are still
    * running.

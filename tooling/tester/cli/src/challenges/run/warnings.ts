@@ -14,7 +14,7 @@ import type { CompletedRun } from "../../run/run-test.ts";
 import { recordException } from "../../run/save-code.ts";
 import type { Report } from "../part-result.ts";
 import type { ExecutedRun } from "./execute-plan.ts";
-import type { Presentation } from "./render-failure.ts";
+import type { Presentation } from "./task.ts";
 
 const WAITS_FOR_SEQ_KV =
   "The nodes poll seq-kv until it catches up. Maelstrom's seq-kv catches up by chance, but sequential consistency does not guarantee that.";

@@ -1,0 +1,48 @@
+/** Describes a run that is not yet reported. */
+import type { RunOutcome } from "@gossip-glomers/engine";
+import { escapeControls } from "@gossip-glomers/report/terminal";
+import type { Progress } from "@gossip-glomers/simulator";
+import type { Nanoseconds } from "@gossip-glomers/trace";
+
+/** For example: `12.0 s of 30 s   998 ops/s   11980 succeeded   3 with unknown outcome   network split`. */
+export function formatProgress(
+  progress: Progress,
+  previous: Progress | null,
+  timeLimit: Nanoseconds,
+): string {
+  const { ok, fail, info, elapsed, inFlight, partitioned } = progress;
+  const completed = countCompleted(progress) - (previous === null ? 0 : countCompleted(previous));
+  const interval = elapsed - (previous?.elapsed ?? 0);
+  const rate = interval > 0 ? (completed * 1e9) / interval : 0;
+  const isPastLimit = elapsed > timeLimit;
+  const time = `${(elapsed / 1e9).toFixed(1)} s`;
+  const fields = [
+    isPastLimit ? time : `${time} of ${timeLimit / 1e9} s`,
+    `${rate.toFixed(rate < 10 ? 1 : 0)} ops/s`,
+    `${ok} succeeded`,
+  ];
+  if (fail > 0) fields.push(`${fail} failed`);
+  if (info > 0) fields.push(`${info} with unknown outcome`);
+  if (partitioned) fields.push("network partitioned");
+  if (isPastLimit) fields.push(describeWait(inFlight));
+  return fields.join("   ");
+}
+
+function describeWait(inFlight: number): string {
+  if (inFlight === 0) return "pausing before the last requests";
+  return `waiting for ${inFlight} ${inFlight === 1 ? "reply" : "replies"}`;
+}
+
+function countCompleted({ ok, fail, info }: Progress): number {
+  return ok + fail + info;
+}
+
+/**
+ * Returns an invalid run's headline, so that it can be shown before the cause is found. Returns null for
+ * other runs.
+ */
+export function renderEarlyHeadline(outcome: RunOutcome): string | null {
+  if (outcome.kind === "crashed" || outcome.judged.valid !== false) return null;
+  const [first] = outcome.judged.findings;
+  return first?.severity === "error" ? `✗ ${escapeControls(first.story.headline)}` : null;
+}
