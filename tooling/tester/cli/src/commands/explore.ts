@@ -15,6 +15,7 @@ import { exploreAndReport } from "../explore/explore-and-report.ts";
 import { defaultScript } from "../explore/operations.ts";
 import { withProjectModule, withProjectWorkload } from "../program/find/project-defaults.ts";
 import { createProgram } from "../program/program.ts";
+import { toSurroundings } from "../program/surroundings.ts";
 import { workloadOption } from "../sweep/shared-options.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 
@@ -94,7 +95,7 @@ Exit codes:
     return { ...values, workload, subject: readSubject(reader, programArgs), testArguments };
   },
   run(options, context) {
-    return exploreAndReport(createProgram(options.subject, context), options, context);
+    return exploreAndReport(createProgram(options.subject, toSurroundings(context)), options, context);
   },
 });
 

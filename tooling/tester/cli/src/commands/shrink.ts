@@ -8,6 +8,7 @@ import { runTest } from "../explain/run-and-explain.ts";
 import { admitRun } from "../large-history/admit-run.ts";
 import { shrinkAndReport } from "../print/shrink-and-report.ts";
 import { createProgram } from "../program/program.ts";
+import { toSurroundings } from "../program/surroundings.ts";
 import { announceFailure, SHRINKING } from "../run/progress.ts";
 import { chooseBudget, REAL_TIME_SECONDS } from "../shrink/budget.ts";
 import { reproduceFailure } from "../shrink/reproduce.ts";
@@ -58,7 +59,7 @@ Exit codes:
         `The run used an invariants file, which glomers does not load automatically: add --invariants ${recorded.options.invariantsFile}`,
       );
     }
-    const subject = await createProgram(recorded.options.subject, context).load();
+    const subject = await createProgram(recorded.options.subject, toSurroundings(context)).load();
     const stored = {
       subject,
       workload: selectWorkload(recorded.options.workload, named?.workload),

@@ -2,6 +2,7 @@ import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
 import { createProgram } from "./program.ts";
+import { toSurroundings } from "./surroundings.ts";
 
 test("a slow compile prints its progress through the output that owns the status line", async () => {
   const directory = createProject({
@@ -16,6 +17,9 @@ test("a slow compile prints its progress through the output that owns the status
   });
   onTestFinished(() => clock.mockRestore());
 
-  await createProgram({ kind: "module", file: "node.mjs", args: [] }, { directory, output }).load();
+  await createProgram(
+    { kind: "module", file: "node.mjs", args: [] },
+    toSurroundings({ directory, output }),
+  ).load();
   expect(output.errors).toEqual([expect.stringContaining("still compiling packages")]);
 });

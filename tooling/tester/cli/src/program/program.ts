@@ -13,7 +13,7 @@ import type { CopyProject } from "@gossip-glomers/host/node";
 import { QUICK_COPY } from "./inputs/plan-copy.ts";
 import { inProjectCopy, planProjectCopy, withCopiedCode } from "./project-copy.ts";
 import { resolveExecutable } from "./resolve-executable.ts";
-import { resolveSubject, resolveSubjectPath, type WorkerKeeper } from "./resolve-subject.ts";
+import { type Notify, resolveSubject, resolveSubjectPath, type WorkerKeeper } from "./resolve-subject.ts";
 import type { ResolvedSubject, TestSubject } from "./resolved-subject.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectRuntime } from "./runtimes/detect.ts";
@@ -22,6 +22,7 @@ import { copyToScratch } from "./scratch-folders.ts";
 /** A program that can be loaded for real or virtual time. Both methods cache their result. */
 export interface Program<Loaded extends TestSubject = ResolvedSubject> {
   readonly subject: Subject;
+  readonly notify: Notify;
   /**
    * Loads the program for real time (`--bin`) or virtual time (`--module`).
    *
@@ -48,30 +49,25 @@ export interface LoadedProcess {
 
 export interface Surroundings {
   readonly directory: string;
+  readonly notify: Notify;
   readonly watch?: WorkerKeeper;
   readonly interruption?: { readonly signal: AbortSignal };
-  readonly output?: { readonly interactive: boolean; printError(text: string): void };
 }
 
 /** @param subject - the code to load. This function does not run the subject's build command. */
 export function createProgram(
   subject: Subject,
-  { directory, watch, output, interruption }: Surroundings,
+  { directory, notify, watch, interruption }: Surroundings,
 ): Program {
   let loading: Promise<ResolvedSubject> | undefined;
   let loadingProcess: Promise<LoadedProcess> | undefined;
 
-  /** Prints through `output`, which first erases its status line. */
-  function printNote(text: string): void {
-    output?.printError(`note: ${text}`);
-  }
-
   async function resolve(controls: BuildControls): Promise<ResolvedSubject> {
-    const showProgress = output?.interactive ? printNote : undefined;
     const signal = controls.signal ?? interruption?.signal;
-    const buildControls = { ...controls, showProgress, ...(signal && { signal }) };
+    const buildControls = { ...controls, ...(signal && { signal }) };
     const poolOptions = { copyProject: createProjectCopier(subject, directory) };
-    const resolved = await resolveSubject(subject, directory, watch, buildControls, poolOptions);
+    const options = { notify, watch, controls: buildControls, poolOptions };
+    const resolved = await resolveSubject(subject, directory, options);
     if (resolved.kind !== "bin") return resolved;
     return { kind: "bin", ...(await inProjectCopy(resolved, { subject, directory })) };
   }
@@ -96,7 +92,7 @@ export function createProgram(
     return loadingProcess;
   }
 
-  return { subject, load, loadProcess };
+  return { subject, notify, load, loadProcess };
 }
 
 /** Copies the project for a server with real modules. The copy is small, because the code loads in place. */

@@ -16,7 +16,6 @@ import {
   type WorkerOptions,
   WorkerPool,
 } from "@gossip-glomers/host/node";
-import { escapeControls } from "@gossip-glomers/report/terminal";
 import { listNamedFiles } from "./command-line.ts";
 import { expandSettings } from "./expand-references.ts";
 import { createModuleError } from "./invalid-option.ts";
@@ -36,18 +35,31 @@ export interface WorkerKeeper {
   lendWorker(pool: WorkerPool): void;
 }
 
+/** Receives a message for the user. `progress` says that a slow build is still running. */
+export type Notify = (kind: "note" | "warning" | "progress", text: string) => void;
+
+interface ResolveOptions {
+  readonly notify?: Notify;
+  readonly watch?: WorkerKeeper | undefined;
+  readonly controls?: BuildControls;
+  /** For a process that loads many modules, such as a test file. */
+  readonly poolOptions?: Pick<PoolOptions, "sharesWorkers" | "createService" | "copyProject">;
+}
+
 /**
  * Finds the executable, or builds the module and loads it into a worker.
  *
- * @param poolOptions - for a process that loads many modules, such as a test file
  * @throws {OptionError} with a remedy, if the subject cannot be run
  */
 export async function resolveSubject(
   given: Subject,
   directory: string,
-  watch?: WorkerKeeper,
-  controls: BuildControls = { directory, env: process.env },
-  poolOptions: Pick<PoolOptions, "sharesWorkers" | "createService" | "copyProject"> = {},
+  {
+    notify = () => {},
+    watch,
+    controls = { directory, env: process.env },
+    poolOptions = {},
+  }: ResolveOptions = {},
 ): Promise<ResolvedSubject> {
   const subject = expandSettings(given);
   const { kind, file, env = {} } = subject;
@@ -59,8 +71,10 @@ export async function resolveSubject(
   const keepsWorker = watch !== undefined && detectLanguage(path).keepsWorker;
   if (watch !== undefined && !keepsWorker) watch.hasStaleModules = true;
   const runSelfTest = createSelfTestRunner(workerOptions);
-  const { showProgress = printProgress } = controls;
-  const options = { directory, env, controls, notify: printNotice, showProgress, runSelfTest };
+  const note = (text: string): void => notify("note", text);
+  const warn = (text: string): void => notify("warning", text);
+  const showProgress = (text: string): void => notify("progress", text);
+  const options = { directory, env, controls, notify: note, showProgress, runSelfTest };
 
   function startWorker(runtime: Runtime): SimulationWorker | undefined {
     // A pool that shares workers picks its own.
@@ -92,7 +106,7 @@ export async function resolveSubject(
         watch?.lendWorker(pool);
         return { kind: "module", pool, runtime };
       };
-      const loader = { guest, options, workerOptions, loadBuilt, loadAs, warn: printWarning };
+      const loader = { guest, options, workerOptions, loadBuilt, loadAs, warn };
       return await (runtime.load?.(program, loader) ?? loadBuilt());
     } finally {
       if (!keepsWorker) releaseWorker()?.end();
@@ -113,19 +127,6 @@ export function getWorkerOptions(directory: string): WorkerOptions {
     directory,
     limits: readWorkerLimits(process.env),
   };
-}
-
-function printWarning(text: string): void {
-  process.stderr.write(`warning: ${escapeControls(text)}\n`);
-}
-
-/** Prints only to a terminal, so that logs do not depend on the machine's speed. */
-function printProgress(text: string): void {
-  if (process.stderr.isTTY) printNotice(text);
-}
-
-function printNotice(text: string): void {
-  process.stderr.write(`note: ${escapeControls(text)}\n`);
 }
 
 /**

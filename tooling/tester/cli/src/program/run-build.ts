@@ -22,8 +22,6 @@ export interface BuildControls {
   readonly signal?: AbortSignal;
   /** Receives the latest line of its output. */
   readonly report?: (line: string) => void;
-  /** Tells the user that a slow build in our own process is still running. */
-  readonly showProgress?: ((text: string) => void) | undefined;
 }
 
 function startBuild(

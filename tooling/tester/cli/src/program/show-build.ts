@@ -2,6 +2,7 @@ import type { Context } from "../cli/context.ts";
 import type { ChosenProgram } from "./find/choose-program.ts";
 import { type BuiltProgram, resolveProgram } from "./resolve-program.ts";
 import type { BuildControls } from "./run-build.ts";
+import { toSurroundings } from "./surroundings.ts";
 
 const TERMINAL_INTERVAL_MS = 1_000;
 
@@ -47,5 +48,5 @@ export function resolveWithProgress(
   store: string | null,
   context: Context,
 ): Promise<BuiltProgram> {
-  return resolveProgram(chosen, store, context, (build) => showBuild(build, true, context));
+  return resolveProgram(chosen, store, toSurroundings(context), (build) => showBuild(build, true, context));
 }

@@ -17,6 +17,7 @@ import { InputWatcher } from "../program/inputs/input-watcher.ts";
 import { findInputScope } from "../program/inputs/scope.ts";
 import { createProgram, type Program } from "../program/program.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import { notifyOnStderr } from "../program/surroundings.ts";
 import { createBuiltInTest } from "../run/test.ts";
 
 export interface RunRequest {
@@ -122,7 +123,7 @@ export class ProgramRunner {
   async #loadProgram(): Promise<ResolvedSubject> {
     const snapshot = JSON.stringify(this.#watcher.read());
     if (this.#loaded?.snapshot === snapshot) return this.#loaded.program.load();
-    const program = createProgram(this.subject, { directory: this.#directory });
+    const program = createProgram(this.subject, { directory: this.#directory, notify: notifyOnStderr });
     const subject = await program.load();
     this.#loaded = { snapshot, program };
     return subject;

@@ -14,6 +14,7 @@ import { explainFailure } from "../explain/explain-failure.ts";
 import { displayPath } from "../files.ts";
 import { createProjectCopier } from "../program/program.ts";
 import { resolveSubject } from "../program/resolve-subject.ts";
+import { notifyOnStderr } from "../program/surroundings.ts";
 import { warnOfRealModules } from "../run/real-modules.ts";
 import { type CompletedRun, runForVerdict } from "../run/run-test.ts";
 import { Semaphore } from "../run/semaphore.ts";
@@ -52,7 +53,7 @@ export async function createModuleRunner(plan: Plan): Promise<Runner> {
   const copyProject = createProjectCopier(plan.subject, directory);
   const poolOptions = { sharesWorkers: true, createService, copyProject };
   const subject = await withWorker(() =>
-    resolveSubject(plan.subject, directory, undefined, undefined, poolOptions),
+    resolveSubject(plan.subject, directory, { notify: notifyOnStderr, poolOptions }),
   );
   return {
     run: (test, controls) => withWorker(() => runForVerdict({ ...test, subject }, controls)),

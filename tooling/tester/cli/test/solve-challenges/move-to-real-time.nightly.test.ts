@@ -9,6 +9,7 @@ import { getPart } from "../../src/challenges/results.fixture.ts";
 import { makeRuns } from "../../src/challenges/run/make-runs.ts";
 import type { PartTask } from "../../src/challenges/run/task.ts";
 import { createProgram } from "../../src/program/program.ts";
+import { notifyOnStderr } from "../../src/program/surroundings.ts";
 import { fixture, glomers } from "../utils/glomers.ts";
 import {
   createContext,
@@ -286,7 +287,10 @@ describe("the budget", () => {
   /** Stops the part just before its first run in real time, because that run would take half a minute. */
   async function findFirstMovedRun(task: PartTask, directory: string): Promise<string | undefined> {
     let stage: string | undefined;
-    const program = { ...createProgram(task.subject, { directory }), loadProcess: forbidRealTime };
+    const program = {
+      ...createProgram(task.subject, { directory, notify: notifyOnStderr }),
+      loadProcess: forbidRealTime,
+    };
     const execution = makeRuns(task, program, createContext(directory), (progress) => {
       stage = progress.stage;
     });

@@ -6,6 +6,7 @@ import { runPart } from "../../src/challenges/run/run-part.ts";
 import type { PartTask } from "../../src/challenges/run/task.ts";
 import { Interruption } from "../../src/cli/interruption.ts";
 import { createProgram, type Program } from "../../src/program/program.ts";
+import { notifyOnStderr } from "../../src/program/surroundings.ts";
 
 /** Challenge 1 in a tenth of the time. Its smoke run has about 20 requests, and its official test about 100. */
 export const SHORT_ECHO: Part = {
@@ -69,7 +70,7 @@ export async function runEcho(directory: string, file = "node.mjs", changes: Par
   const task = createTask(SHORT_ECHO, file, changes);
   const result = await runPart(
     task,
-    createProgram(task.subject, { directory }),
+    createProgram(task.subject, { directory, notify: notifyOnStderr }),
     createContext(directory),
     (progress) => {
       if (progress.notice !== undefined) notices.push(progress.notice);
@@ -86,7 +87,7 @@ export async function runBesideStandIn(
   directory: string,
   loadProcess: Program["loadProcess"],
 ) {
-  const program = { ...createProgram(task.subject, { directory }), loadProcess };
+  const program = { ...createProgram(task.subject, { directory, notify: notifyOnStderr }), loadProcess };
   const { runs } = await makeRuns(task, program, createContext(directory), () => {});
   return runs;
 }

@@ -14,6 +14,7 @@ import type { Context } from "../../cli/context.ts";
 import { interruptOnDisconnect, receiveTask, serveOnlyTask } from "../../process/child-side.ts";
 import { requestOnlyTask, sendTask } from "../../process/parent-side.ts";
 import { createProgram } from "../../program/program.ts";
+import { toSurroundings } from "../../program/surroundings.ts";
 import { TailBuffer } from "../../tail-buffer.ts";
 import { createErrorResult, type PartResult } from "../part-result.ts";
 import type { PartProgress, ProgressListener } from "./part-progress.ts";
@@ -80,7 +81,7 @@ export async function runPartForParent(context: Context): Promise<void> {
       waitUntilAlone: async () => void (await ask("alone?")),
     };
     // The parent has run the build command.
-    const program = createProgram(task.subject, context);
+    const program = createProgram(task.subject, toSurroundings(context));
     return runPart(task, program, partContext, notify).finally(stopListening);
   });
 }

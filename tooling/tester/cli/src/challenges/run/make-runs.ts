@@ -51,7 +51,8 @@ export async function makeRuns(
     // The module's own runs would hide the output, because they redirect the console to the log.
     const subject = { ...task.subject, file: loaded.printingProgram };
     notify(escapeControls(`Testing ${subject.file}, because that is the program that Maelstrom would run.`));
-    return makeRuns({ ...task, subject }, createProgram(subject, { directory }), context, onProgress);
+    const replacement = createProgram(subject, { directory, notify: program.notify });
+    return makeRuns({ ...task, subject }, replacement, context, onProgress);
   }
 
   const mayMove = task.subject.kind === "module" && !isVirtualOnly;
