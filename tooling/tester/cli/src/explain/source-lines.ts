@@ -1,11 +1,26 @@
-/** Repeats a run that has no source lines, and finds the line that sent each message. */
-import type { Finding } from "@gossip-glomers/diagnostics";
-import { getStatus, hasEndedInStorm, hasFailed, type RunOutcome } from "@gossip-glomers/engine";
-import { createSendEvent, type TraceEvent, traceLine } from "@gossip-glomers/trace";
+/**
+ * Labels the messages in a report with their source lines. Finding the lines requires replaying the run with
+ * a stack trace per message. A full replay is slower than the original run, so this module also decides how
+ * much to replay.
+ */
+import { addStepSource, type Finding, findLabelledMessage } from "@gossip-glomers/diagnostics";
+import {
+  getStatus,
+  hasEndedInStorm,
+  hasFailed,
+  type RunOutcome,
+  type RunResult,
+} from "@gossip-glomers/engine";
+import { createSendEvent, type Run, type TraceEvent, traceLine } from "@gossip-glomers/trace";
 import type { TestSubject } from "../program/resolved-subject.ts";
-import { copySourceLines, countCitedEvents, needsAllLines } from "../run/cited-lines.ts";
 import { type CompletedRun, execute, type RunControls } from "../run/run-test.ts";
 import { vary } from "../run/test.ts";
+
+/**
+ * Runs with at most this many events are replayed in full. The replay is nearly instant, and the report may
+ * show every message.
+ */
+const MAX_SMALL_RUN_EVENTS = 2_000;
 
 export interface SourceLineOptions {
   /** The limits that stopped the run, if any. The repeat must stop at the same place. */
@@ -49,6 +64,42 @@ function mayCiteLines(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed") return outcome.hasSetupFailed === true;
   if (hasFailed(getStatus(outcome)) || hasEndedInStorm(outcome)) return true;
   return outcome.judged.findings.some(({ story }) => story.steps.length > 0);
+}
+
+/**
+ * Whether the whole run must be replayed. After a failure or an exception, the diagnosis itself depends on
+ * source lines. We then cannot predict which messages the report will cite.
+ */
+function needsAllLines(outcome: RunOutcome): boolean {
+  if (outcome.kind === "crashed" || outcome.events.length <= MAX_SMALL_RUN_EVENTS) return true;
+  const { status, run } = outcome.judged;
+  if (hasFailed(status) || run.nodeFaults.length > 0) return true;
+  return [...run.logs.values()].some((logs) => logs.some(({ thrown }) => thrown !== undefined));
+}
+
+/** Counts the events up to and including the last message that the findings cite. */
+function countCitedEvents(run: Run, findings: readonly Finding[]): number {
+  const steps = findings.flatMap(({ story }) => story.steps);
+  const cited = new Set(steps.map((step) => findLabelledMessage(run, step)));
+  return run.events.findLastIndex((event) => event.kind === "send" && cited.has(event)) + 1;
+}
+
+/**
+ * Copies source lines from the replay's events to the run's messages and findings. Mutates the messages,
+ * because rebuilding a large run's indexes would take longer than the replay.
+ */
+function copySourceLines(judged: RunResult, repeated: readonly TraceEvent[]): RunResult {
+  const { run } = judged;
+  for (const event of repeated) {
+    if (event.kind !== "send" || event.source === undefined) continue;
+    const message = run.messages.get(event.id);
+    if (message !== undefined) Object.assign(message, { source: event.source });
+  }
+  const findings = judged.findings.map((finding) => {
+    const steps = finding.story.steps.map((step) => addStepSource(run, step));
+    return { ...finding, story: { ...finding.story, steps } };
+  });
+  return { ...judged, findings };
 }
 
 function hasSource(subject: TestSubject): boolean {
