@@ -71,12 +71,20 @@ export { findRegisterDeadEnd, findRegisterWitness } from "./model/register-model
 export { freezeDeeply, isMutationError, printCanonically, toJson } from "./model/values.ts";
 export { findWitnessAmongWrites } from "./model/witness-among-writes.ts";
 export { countServerBytes } from "./net/server-bytes.ts";
-export { CLIENT_TIMEOUT_NS } from "./node-faults/busy-machine.ts";
+export { CLIENT_TIMEOUT_NS, findStallEffects, mayBeDueToStall } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";
 export { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "./node-faults/late-reply.ts";
 export { hasMalformedReply, RACE_REPORT_START } from "./node-faults/mistakes.ts";
 export { checkNodeFaults, type NodeFaultsAnalysis } from "./node-faults/node-faults.ts";
 export { readQuotedMessage } from "./node-faults/quoted-message.ts";
+export { hasDeadlock, mayBeSlowStart, type RunError } from "./node-faults/run-error.ts";
+export { isTimeout } from "./node-faults/timeout.ts";
+export {
+  findWorkingType,
+  hasUnusableReply,
+  isTypeNeverAnswered,
+  isUnansweredType,
+} from "./node-faults/unanswered-types.ts";
 export { latencies, okLatenciesMs, quantiles } from "./perf/perf.ts";
 export { isEmptyDequeue } from "./queue/calls.ts";
 export {
@@ -111,6 +119,19 @@ export {
   type SetRead,
 } from "./set-full/timeline.ts";
 export { checkStats, type StatsAnalysis, type Tally } from "./stats/stats.ts";
+export { MIN_REPEATS } from "./storm/endless-exchange.ts";
+export type { EndlessRetries } from "./storm/endless-retries.ts";
+export { HopCounter } from "./storm/hop-counter.ts";
+export { findIgnoredAcknowledgements, hasResendingStorm, listRepliesToCopies } from "./storm/resending.ts";
+export {
+  findStorm,
+  hasFlood,
+  isCirculating,
+  MAX_BURST_GAP_NS,
+  type Repetition,
+  requireProofOfLoop,
+  type Storm,
+} from "./storm/storm.ts";
 export {
   checkListAppend,
   checkRwRegister,

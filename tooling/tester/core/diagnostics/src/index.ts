@@ -9,7 +9,7 @@ export {
   listRegularities,
   type Regularity,
 } from "./conversation/conversation.ts";
-export { fingerprintFields } from "./evidence/message-body.ts";
+export { adviseOnImport } from "./crashes/launch-advice.ts";
 export { isReadOnly } from "./evidence/operation-values.ts";
 export { type Arrival, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
@@ -32,7 +32,7 @@ export { getTraits, isReasonForVerdict, isStormFinding } from "./finding/traits.
 export { listThrowingLines, toLoggedError } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
 export { describeOptionWarnings, readOptionWarning } from "./logs/option-warnings.ts";
-export { findLoggedError, type LoggedError, omitBacktraces } from "./logs/stack-trace.ts";
+export { findLoggedError, type LoggedError } from "./logs/stack-trace.ts";
 export { describeUnforwardedError } from "./logs/unforwarded-errors.ts";
 export { explainMessageCost } from "./performance/message-cost.ts";
 export { diagnoseOverload, diagnoseSlowStart } from "./performance/overload.ts";
@@ -45,19 +45,18 @@ export {
 } from "./performance/propagation.ts";
 export { renderPropagation } from "./performance/render-propagation.ts";
 export { explainUnmatchedReplies } from "./replies/explain-unmatched-replies.ts";
-export { findCallBlockingInit } from "./replies/failed-operation.ts";
 export { abridgeFindings } from "./results/abridge.ts";
+export { addLoggedErrors, explainCrash, identifyCrash } from "./results/crash-reason.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { dependsOnMuting } from "./results/disagreement.ts";
-export { explainVerdict } from "./results/explain.ts";
 export {
   explainRequirementViolation,
   hasExecution,
   type RequirementViolation,
 } from "./results/requirement-violation.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
-export { explainInvalidSetupReply, explainSetupFailure, isInvalidReplyTo } from "./results/setup-failure.ts";
-export { describeRestart, describeSetupException, listFailedSetupSteps } from "./results/setup-steps.ts";
+export { isInvalidReplyTo } from "./results/setup-failure.ts";
+export { listFailedSetupSteps } from "./results/setup-steps.ts";
 export type { UnfiredFault } from "./results/unfired-faults.ts";
 export { addMessageStep } from "./steps/quoted-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
@@ -77,10 +76,7 @@ export {
 } from "./stored/maelstrom-crash.ts";
 export { describeErrorsInLogs, describeOptionWarningsInLogs, quoteErrorInLogs } from "./stored/node-logs.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
-export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
-export { explainStorm, hasResendingStorm } from "./triage/explain-storm.ts";
-export { HopCounter } from "./triage/hop-counter.ts";
-export { explainServiceRequests } from "./triage/service-request.ts";
+export { explainStorm } from "./triage/explain-storm.ts";
 export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage.ts";
 export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";
 export { showsException } from "./triage/uncaught-error.ts";
@@ -103,4 +99,4 @@ export type { FaultName } from "./wording/phrases/experiments.ts";
 export { isFaultName } from "./wording/phrases/experiments.ts";
 export { type Overrides, type RenderOptions, render } from "./wording/render.ts";
 export { formatDuration, formatTime } from "./wording/time.ts";
-export { formatViolation, rewordViolation } from "./wording/violations.ts";
+export { formatViolation } from "./wording/violations.ts";

@@ -3,6 +3,7 @@
  * runs. Commands that run nothing import this entry point, and start faster.
  */
 
+export { adviseOnImport } from "@gossip-glomers/diagnostics";
 export type { MachineLoad } from "@gossip-glomers/trace";
 export { shellQuote, splitShellWords } from "@gossip-glomers/trace";
 export {
@@ -89,7 +90,6 @@ export * from "./options/read-options.ts";
 export type { Subject, TestOptions } from "./options/resolved-options.ts";
 export * from "./options/test-options.ts";
 export * from "./options/write-options.ts";
-export { adviseOnImport } from "./run/import-advice.ts";
 export { type Checks, judgeRun } from "./run/judge-run.ts";
 export { MessageCounter } from "./run/message-counter.ts";
 export type { JudgedRun, RunOutcome, RunResult } from "./run/outcome.ts";

@@ -66,3 +66,13 @@ test("a setup that timed out is no crash", async () => {
   const outcome = await judgeRecording(config, { events: [], crash, stopReason: null });
   expect(outcome).toMatchObject({ judged: { status: "unknown" } });
 });
+
+test.each([
+  [900, undefined],
+  [4_000, true],
+  [40_000, undefined],
+])("after a stall of %d ms, a timeout counts as an excused delay: %s", async (stallMs, isExcused) => {
+  const { hasExcusedDelay, findings } = await judge(silent, stallMs);
+  expect(hasExcusedDelay).toBe(isExcused);
+  expect(findings.some(({ kind }) => kind === "busy-machine")).toBe(isExcused === true);
+});

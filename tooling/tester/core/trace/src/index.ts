@@ -1,6 +1,7 @@
 export { countBefore } from "./collections/count-before.ts";
 export { getOrAdd, groupBy } from "./collections/get-or-add.ts";
 export { lazily } from "./collections/lazily.ts";
+export { maxBy } from "./collections/max-by.ts";
 export type { Datum, DatumRecord } from "./datum.ts";
 export {
   EdnList,
@@ -70,6 +71,14 @@ export {
   listOutages,
   listStops,
 } from "./model/faults.ts";
+export {
+  ENVELOPE_FIELDS,
+  fingerprintFields,
+  fingerprintMessage,
+  fingerprintPayload,
+  flattenFields,
+  matchCopiesOf,
+} from "./model/fingerprints.ts";
 export { findFailedFollowUp, findLastExchange } from "./model/follow-ups.ts";
 export { type Delivery, Journal, type TracePosition } from "./model/journal.ts";
 export {

@@ -21,7 +21,7 @@ test.each<[fault: NodeFault, valid: boolean]>([
   expect(checkNodeFaults(run, { maelstromCompat: true }).valid).toBe(true);
 });
 
-test("a late reply is excused only if the workbench's own timers were equally late", () => {
+test("a late reply is excused only if the tester's own timers were equally late", () => {
   const script = new Script();
   script.operation(10, 1, "n0", "echo", "a", { at: 5_010, type: "info", error: keyword("net-timeout") });
   script.fault(19_710, "n0", { fault: "late-reply", line: "{}", client: "c1", request: 1 });

@@ -39,7 +39,7 @@ export interface NodeFaultsAnalysis {
   readonly errors: ReadonlySet<NodeFaultEvent>;
   /** Late replies that are excused because the machine was busy. */
   readonly excused: ReadonlySet<NodeFaultEvent>;
-  /** The longest delay of the workbench's own timers. */
+  /** The longest delay of the tester's own timers. */
   readonly lateness: Nanoseconds;
 }
 

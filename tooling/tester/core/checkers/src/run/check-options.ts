@@ -12,7 +12,7 @@ export interface CheckOptions {
   readonly isBareHistory?: boolean;
   /** Every read of a set or a counter must show the adds that were acknowledged before it began. */
   readonly forbidsStaleReads?: boolean;
-  /** The longest delay of the workbench's own timers, if the run was in real time. */
+  /** The longest delay of the tester's own timers, if the run was in real time. */
   readonly lateness?: Nanoseconds;
   readonly monitor?: SearchMonitor;
 }

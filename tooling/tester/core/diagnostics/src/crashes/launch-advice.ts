@@ -48,3 +48,13 @@ export function adviseOnLaunch(stderr: readonly string[]): Phrase | null {
     return phrase("advice-run-typescript");
   return null;
 }
+
+/** Matches the error from importing a service client from the protocol package. */
+const WRONG_IMPORT = /does not provide an export named '(linKv|seqKv|lwwKv|linTso)'/;
+
+/** Returns advice if `errorText` shows that a client was imported from the wrong package, and otherwise null. */
+export function adviseOnImport(errorText: string): string | null {
+  const [, name] = WRONG_IMPORT.exec(errorText) ?? [];
+  if (name === undefined) return null;
+  return `Import ${name} from "@gossip-glomers/kv-client".`;
+}

@@ -7,6 +7,7 @@
  */
 import {
   type Datum,
+  ENVELOPE_FIELDS,
   type ExactJson,
   isExactList,
   isExactRecord,
@@ -15,7 +16,6 @@ import {
   printEdn,
   type SendEvent,
 } from "@gossip-glomers/trace";
-import { ENVELOPE_FIELDS } from "./message-body.ts";
 import { parseEmbeddedJson } from "./service-calls.ts";
 
 /**

@@ -18,6 +18,7 @@
  * a reply, we also look in the request.
  */
 import {
+  ENVELOPE_FIELDS,
   type ExactJson,
   type ExactRecord,
   getOrAdd,
@@ -25,7 +26,7 @@ import {
   isExactRecord,
   type SendEvent,
 } from "@gossip-glomers/trace";
-import { ENVELOPE_FIELDS, parsePackedNumbers } from "./message-body.ts";
+import { parsePackedNumbers } from "./message-body.ts";
 
 /** A field name, a tuple index, one of the three wildcards below, or the path of a key. */
 type Segment = string | number | FieldPath;

@@ -13,7 +13,9 @@
  * counts as a *vote* on whether the peer really handles requests.
  */
 import {
+  ENVELOPE_FIELDS,
   type ExactJson,
+  fingerprintMessage,
   getOrAdd,
   isExactList,
   isExactRecord,
@@ -25,7 +27,7 @@ import {
   type SendEvent,
   senderOf,
 } from "@gossip-glomers/trace";
-import { containsError, ENVELOPE_FIELDS, fingerprintMessage, mentions } from "./message-body.ts";
+import { containsError, mentions } from "./message-body.ts";
 
 /** One hop of a forwarded request. */
 export interface Forward {

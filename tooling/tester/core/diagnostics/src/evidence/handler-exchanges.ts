@@ -13,6 +13,7 @@ import {
   type Datum,
   exchangeOf,
   findOutcome,
+  fingerprintMessage,
   isClient,
   isService,
   Journal,
@@ -25,7 +26,6 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import { mayCarry } from "./carriers.ts";
-import { fingerprintMessage } from "./message-body.ts";
 import { findInvocation } from "./operations.ts";
 import { KEY_DOES_NOT_EXIST, printKey } from "./service-calls.ts";
 import { mayConcernKey } from "./service-keys.ts";

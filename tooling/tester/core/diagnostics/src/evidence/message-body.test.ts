@@ -1,21 +1,5 @@
-import type { SendEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
-import { fingerprintPayload, parsePackedNumbers } from "./message-body.ts";
-
-function fingerprint(body: SendEvent["body"]): string {
-  return fingerprintPayload({ kind: "send", at: 0, id: 0, src: "n0", dest: "n1", body });
-}
-
-test("a payload's fingerprint ignores the order of fields at every depth", () => {
-  expect(fingerprint({ type: "sync", log: [{ key: 1, value: 2 }] })).toBe(
-    fingerprint({ log: [{ value: 2, key: 1 }], type: "sync" }),
-  );
-});
-
-test("a payload's fingerprint ignores only the body's own msg_id", () => {
-  expect(fingerprint({ msg_id: 1 })).toBe(fingerprint({ msg_id: 2 }));
-  expect(fingerprint({ request: { msg_id: 1 } })).not.toBe(fingerprint({ request: { msg_id: 2 } }));
-});
+import { parsePackedNumbers } from "./message-body.ts";
 
 test("a string of millions of packed numbers takes no stack", () => {
   expect(parsePackedNumbers("1,".repeat(3_000_000))).toHaveLength(3_000_000);

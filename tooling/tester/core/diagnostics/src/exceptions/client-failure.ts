@@ -5,12 +5,11 @@
  * without a reply timed out, and one with a reply got an error or a body that violates the schema.
  */
 
-import { hasMalformedReply } from "@gossip-glomers/checkers";
+import { hasMalformedReply, isTimeout } from "@gossip-glomers/checkers";
 import { errorDefinition } from "@gossip-glomers/protocol/internal";
 import {
   bodyField,
   findLastExchange,
-  Keyword,
   type Operation,
   printExactJson,
   type Run,
@@ -21,27 +20,22 @@ import { findAskedNode } from "../evidence/operations.ts";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { ErrorReply } from "../wording/phrases/replies.ts";
-import { classifyMaelstromException, readQuotedReply } from "./maelstrom-text.ts";
+import { readQuotedReply } from "./maelstrom-text.ts";
 import { findSchemaViolation } from "./schema-violation.ts";
 
 export type Failure = "timeout" | "error-reply" | "malformed-reply" | "other";
 
 /** Returns null if the operation succeeded, or ended in an error that its workload expects. */
 export function classifyFailure(run: Run, op: Operation): Failure | null {
-  // Some workloads record a timeout as an error, and others as an exception.
-  if (op.error instanceof Keyword && op.error.name === "net-timeout") return "timeout";
+  if (isTimeout(run, op)) return "timeout";
   if (op.exception === undefined) return null;
   if (hasMalformedReply(op)) return "malformed-reply";
   const { request, reply } = findLastExchange(run, op);
   // A history of the real Maelstrom may not link an operation to its request.
-  if (request === undefined) return classifyMaelstromException(op.exception.message);
-  if (reply === undefined) return "timeout";
+  if (request === undefined || reply === undefined)
+    return readQuotedReply(op.exception.message) === null ? "other" : "error-reply";
   if (typeOf(reply) === "error") return "error-reply";
   return findSchemaViolation(run, request, reply) === null ? "other" : "malformed-reply";
-}
-
-export function isTimeout(run: Run, op: Operation): boolean {
-  return classifyFailure(run, op) === "timeout";
 }
 
 /**

@@ -8,13 +8,6 @@
 import { type ExactRecord, isExactRecord, readPrintedRecord } from "@gossip-glomers/trace";
 import type { MaelstromViolation } from "../wording/phrases/triage.ts";
 
-export type MaelstromException = "timeout" | "error-reply" | "other";
-
-export function classifyMaelstromException(message: string): MaelstromException {
-  if (message.startsWith("Client read timeout")) return "timeout";
-  return readQuotedReply(message) === null ? "other" : "error-reply";
-}
-
 const MALFORMED_REPLY = /\n\.\.\. but instead received\n\n([\s\S]*?)\n+This is malformed because/;
 const ERROR_REPLY = /^throw\+: (\{:type :rpc-error.*)/;
 

@@ -2,7 +2,7 @@
  * Puts the results of experiments into the story of a failure.
  *
  * A trace can show that a fault affected a message, but cannot prove that the fault caused the failure. So
- * after a failure in virtual time, the workbench reruns the test without faults, or without preemption. We
+ * after a failure in virtual time, the tester reruns the test without faults, or without preemption. We
  * blame faults or preemption only if the failure disappears without them.
  */
 

@@ -18,6 +18,7 @@ import { formatValue, isSameDatum, type RegisterOp, searchLinearization } from "
 import {
   bodyField,
   type ExactJson,
+  fingerprintMessage,
   isClient,
   isExactRecord,
   isKvService,
@@ -28,7 +29,7 @@ import {
 } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
-import { containsError, fingerprintMessage } from "../evidence/message-body.ts";
+import { containsError } from "../evidence/message-body.ts";
 import { namesKey, printKey } from "../evidence/service-calls.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";

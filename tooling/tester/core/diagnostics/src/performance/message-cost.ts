@@ -19,6 +19,7 @@ import {
   isDefaultNodeName,
   isExactRecord,
   Journal,
+  maxBy,
   type Nanoseconds,
   printExactJson,
   type Run,
@@ -28,7 +29,6 @@ import {
 import { traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";
-import { maxBy } from "./max-by.ts";
 
 /** Empty requests are reported if they make up this share of all messages. */
 const MIN_EMPTY_SHARE = 0.1;

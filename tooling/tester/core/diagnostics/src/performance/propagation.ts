@@ -8,11 +8,10 @@
  * or a node that waits.
  */
 
-import { type Nanoseconds, type Run, type SendEvent, senderOf } from "@gossip-glomers/trace";
+import { maxBy, type Nanoseconds, type Run, type SendEvent, senderOf } from "@gossip-glomers/trace";
 import { type Arrival, traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";
-import { maxBy } from "./max-by.ts";
 import { explainTopology } from "./topology.ts";
 
 /** A value that illustrates the latency of a run. */

@@ -14,6 +14,7 @@
  * These are facts about one operation, and carry no advice: a correct node may fail in each of these ways.
  */
 
+import { isTimeout } from "@gossip-glomers/checkers";
 import {
   type CallOutcome,
   clientRequests,
@@ -39,7 +40,7 @@ import { listReactions } from "../evidence/handler-activity.ts";
 import { findOnlyInput } from "../evidence/handler-exchanges.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { traceCalls } from "../evidence/request-trail.ts";
-import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
+import { classifyFailure, findErrorReply } from "../exceptions/client-failure.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
 import { describeError } from "../steps/describe-operation.ts";

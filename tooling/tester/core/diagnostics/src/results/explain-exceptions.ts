@@ -5,7 +5,7 @@
  * ../triage/malformed-reply.ts handles the last.
  */
 
-import type { ExceptionsAnalysis } from "@gossip-glomers/checkers";
+import { type ExceptionsAnalysis, isTimeout } from "@gossip-glomers/checkers";
 import { findLastExchange, type Operation, type Run } from "@gossip-glomers/trace";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
@@ -16,7 +16,6 @@ import {
   classifyFailure,
   findErrorReply,
   findReplier,
-  isTimeout,
   quoteReplyInException,
 } from "../exceptions/client-failure.ts";
 import type { Finding } from "../finding/finding.ts";

@@ -3,9 +3,8 @@
  * these problems requires the run's messages. The checks apply to every workload, and Maelstrom has no
  * equivalent.
  */
-import type { CheckOptions } from "@gossip-glomers/checkers";
+import { type CheckOptions, isTimeout } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/trace";
-import { isTimeout } from "../exceptions/client-failure.ts";
 import type { Finding } from "../finding/finding.ts";
 import { explainInvalidErrorCodes } from "../replies/error-codes.ts";
 import { explainUnmatchedReplies } from "../replies/explain-unmatched-replies.ts";

@@ -9,6 +9,7 @@
 
 import {
   findDisturbance,
+  fingerprintFields,
   groupBy,
   isBetweenNodes,
   isService,
@@ -20,7 +21,6 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import { mayCarry } from "../evidence/carriers.ts";
-import { fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import { printKey } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";

@@ -2,10 +2,9 @@
  * Describes a transaction, showing only the keys that the anomaly concerns. For `[["r",3,null],["w",7,5]]`, a
  * story about key 7 says "c1 writes 5 to key 7".
  */
-import { formatValue, type Identity, identityOf } from "@gossip-glomers/checkers";
+import { formatValue, type Identity, identityOf, isTimeout } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, type Operation, type Run, toName } from "@gossip-glomers/trace";
 import { findInvocation, findReplyingNode, nameClient } from "../evidence/operations.ts";
-import { isTimeout } from "../exceptions/client-failure.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { RequestedMicroOp, ReturnedRead } from "../wording/phrases/transactions.ts";
 import { toReadResult } from "../wording/read-result.ts";

@@ -8,8 +8,7 @@
  *
  * Invariant: each event is either drawn or counted, by exactly one step of its series.
  */
-import { groupBy, type Nanoseconds, type SendEvent } from "@gossip-glomers/trace";
-import { flattenFields } from "../evidence/message-body.ts";
+import { flattenFields, groupBy, type Nanoseconds, type SendEvent } from "@gossip-glomers/trace";
 import type { Step } from "../finding/story.ts";
 
 /** A message, a request with its immediate reply, or a fault. */

@@ -11,6 +11,7 @@ import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
   exchangeOf,
+  fingerprintFields,
   groupBy,
   isService,
   Journal,
@@ -27,7 +28,7 @@ import {
   hasFailed,
   listHandlerExchanges,
 } from "../evidence/handler-exchanges.ts";
-import { containsError, fingerprintFields } from "../evidence/message-body.ts";
+import { containsError } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import { findServiceCall, nameEntry } from "../evidence/service-calls.ts";

@@ -4,6 +4,7 @@
  */
 import {
   bodyField,
+  fingerprintFields,
   isClient,
   Journal,
   listCrashes,
@@ -12,7 +13,6 @@ import {
   senderOf,
   typeOf,
 } from "@gossip-glomers/trace";
-import { fingerprintFields } from "../evidence/message-body.ts";
 import type { StepFields } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { listStepMessages } from "./arrange.ts";

@@ -11,7 +11,7 @@
  * List the most important steps first. `buildFindings` drops the surplus, adds context, and sorts them.
  */
 
-import { ASK_AGAIN, isSameDatum } from "@gossip-glomers/checkers";
+import { ASK_AGAIN, isSameDatum, isTimeout } from "@gossip-glomers/checkers";
 import {
   bodyField,
   exchangeOf,
@@ -30,7 +30,7 @@ import {
 } from "@gossip-glomers/trace";
 import { isReplierUnproven } from "../evidence/handling.ts";
 import { findInvocation, nameClient } from "../evidence/operations.ts";
-import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
+import { classifyFailure, findErrorReply } from "../exceptions/client-failure.ts";
 import type { Step, StepFields } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { truncate } from "../wording/excerpts.ts";

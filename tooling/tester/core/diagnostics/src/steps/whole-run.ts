@@ -12,6 +12,7 @@
 import {
   exchangeOf,
   findDisturbance,
+  fingerprintFields,
   groupBy,
   involvesClient,
   isKvService,
@@ -24,7 +25,6 @@ import {
   senderOf,
   typeOf,
 } from "@gossip-glomers/trace";
-import { fingerprintFields } from "../evidence/message-body.ts";
 import { isReadOnly } from "../evidence/operation-values.ts";
 import type { Finding } from "../finding/finding.ts";
 import { hasProvenCause } from "../finding/proven-cause.ts";

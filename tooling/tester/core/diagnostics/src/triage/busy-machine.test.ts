@@ -30,7 +30,7 @@ function scriptMissingReply(): Script {
   return script;
 }
 
-/** `latenessMs` is how late the workbench's own timers fired. */
+/** `latenessMs` is how late the tester's own timers fired. */
 function listHeadlines({ events }: Script, { latenessMs }: { readonly latenessMs: number }) {
   const options = {
     maelstromCompat: false,

@@ -37,7 +37,7 @@ import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { quoteReply } from "./malformed-reply.ts";
 
-export interface DuplicateReply {
+interface DuplicateReply {
   readonly request: SendEvent;
   readonly first: SendEvent;
   /**
@@ -64,7 +64,7 @@ export function explainDuplicateReplies(run: Run, mutesNodes = false): readonly 
   );
 }
 
-export const findDuplicateReplies: (run: Run) => readonly DuplicateReply[] = perRun((run) => {
+const findDuplicateReplies: (run: Run) => readonly DuplicateReply[] = perRun((run) => {
   const duplicates = findDeliveredDuplicates(run);
   // Also search the faults. If the client had already disconnected, the second reply is recorded as a
   // `late-reply` fault.

@@ -1,9 +1,9 @@
 /**
- * Explains the storm that storm.ts finds, by the message that drives it:
+ * Explains the storm that `findStorm` detects, by the message that drives it:
  *
  *     replies to replies    n0 and n1 acknowledge each other's acknowledgements
  *     circulation           n0 sends n1 a message again and again, and keeps receiving it
- *     forwarding loop       the same, but each hop changes the message (hop-counter.ts)
+ *     forwarding loop       the same, but each hop changes the message
  *     resending             n0 sends n1 a message again and again, although no receipt triggers it
  *     endless retries       n0 resends its requests to n1 at a calm pace, and no node ever replies to one
  *
@@ -12,10 +12,24 @@
  */
 
 import {
+  type EndlessRetries,
+  findIgnoredAcknowledgements,
+  findStorm,
+  isCirculating,
+  isTimeout,
+  listRepliesToCopies,
+  MAX_BURST_GAP_NS,
+  MIN_REPEATS,
+  type Repetition,
+  requireProofOfLoop,
+  type Storm,
+} from "@gossip-glomers/checkers";
+import {
   bodyField,
   findOutcome,
+  fingerprintMessage,
   groupBy,
-  isService,
+  hasFaults,
   Journal,
   type Run,
   type SendEvent,
@@ -23,29 +37,18 @@ import {
 } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
-import { fingerprintMessage } from "../evidence/message-body.ts";
 import { printKey } from "../evidence/service-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingTraits } from "../finding/traits.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { countRequestsWithSameFields, MIN_REPEATS } from "./endless-exchange.ts";
-import type { EndlessRetries } from "./endless-retries.ts";
-import {
-  findStorm,
-  isCirculating,
-  MAX_BURST_GAP_NS,
-  type Repetition,
-  requireProofOfLoop,
-  type Storm,
-} from "./storm.ts";
 
 export function explainStorm(run: Run): readonly Finding[] {
   const storm = findStorm(run);
   if (storm === null) return [];
   if (storm.retries !== null) return explainEndlessRetries(run, storm, storm.retries);
-  const { timeouts } = storm;
+  const timeouts = hasFaults(run) ? 0 : run.history.filter((op) => isTimeout(run, op)).length;
   const { facts, advice, shown, blamed = shown.at(-1) } = explainTraffic(run, storm);
   const harm = timeouts === 0 ? [] : [phrase("operations-timed-out", { count: timeouts })];
   return buildFindings(run, "flood", "warning", [
@@ -55,19 +58,9 @@ export function explainStorm(run: Run): readonly Finding[] {
       advice,
       steps: listWitnessSteps(run, { messages: shown, rootCause: blamed }),
       node: null,
-      traits: { reach: findReach(storm) },
+      traits: { reach: findReach(storm, timeouts) },
     }),
   ]);
-}
-
-/**
- * Whether the run has a storm in which a node resends one client's request although its peer acknowledges it.
- * Gossip on a short timer can be as heavy, but it sends the node's current state instead.
- */
-export function hasResendingStorm(run: Run): boolean {
-  const repetition = findStorm(run)?.repetition ?? null;
-  if (repetition === null || countRequestsWithSameFields(run, repetition.first) === 0) return false;
-  return explainIgnoredAcknowledgements(run, repetition) !== undefined;
 }
 
 /**
@@ -98,7 +91,7 @@ function hasOtherWriter(messages: readonly SendEvent[]): boolean {
   return messages.some(({ writer }) => writer !== undefined);
 }
 
-function findReach({ repetition, timeouts }: Storm): FindingTraits["reach"] {
+function findReach({ repetition }: Storm, timeouts: number): FindingTraits["reach"] {
   // An add that nodes forward in a loop can cause wrong totals, because they apply it on every arrival.
   const isAdd = repetition?.isClientRequest === true && bodyField(repetition.first, "delta") !== undefined;
   if (isAdd && isCirculating(repetition)) return "anything";
@@ -230,13 +223,6 @@ function findResendingMistake(run: Run, mostRepeated: Repetition): ResendingMist
   return undefined;
 }
 
-function listReplies(journal: Journal, { copies }: Repetition): readonly SendEvent[] {
-  return copies
-    .flatMap((copy) => journal.replyTo(copy) ?? [])
-    .filter((reply) => journal.isReply(reply))
-    .sort((a, b) => a.id - b.id);
-}
-
 /**
  * Recognises a sender that sent a burst of copies before the first reply arrived. In Go, the usual cause is a
  * retry loop that reuses one expired context.
@@ -244,7 +230,7 @@ function listReplies(journal: Journal, { copies }: Repetition): readonly SendEve
 function explainMissingPause(run: Run, repetition: Repetition): ResendingMistake | undefined {
   const journal = Journal.of(run);
   const { first, copies } = repetition;
-  const firstReplyPosition = listReplies(journal, repetition).reduce(
+  const firstReplyPosition = listRepliesToCopies(journal, repetition).reduce(
     (earliest, reply) => Math.min(earliest, journal.arrivalPosition(reply)),
     Number.POSITIVE_INFINITY,
   );
@@ -263,17 +249,9 @@ function explainMissingPause(run: Run, repetition: Repetition): ResendingMistake
  * for `gossip_ok`, but gets `txn_ok`.
  */
 function explainIgnoredAcknowledgements(run: Run, repetition: Repetition): ResendingMistake | undefined {
-  const journal = Journal.of(run);
-  const { first, copies } = repetition;
-  const replies = listReplies(journal, repetition);
-  const [firstReply] = replies;
-  // It is normal to retry after an error, and to poll a service.
-  if (firstReply === undefined || typeOf(firstReply) === "error" || isService(first.dest)) return undefined;
-  const type = typeOf(firstReply);
-  const lastSent = journal.sendPosition(copies.at(-1) ?? first);
-  const acks = replies.filter((reply) => typeOf(reply) === type && journal.arrivalPosition(reply) < lastSent);
-  if (acks.length < MIN_REPEATS) return undefined;
-  const fact = phrase("resent-despite-replies", { type, count: acks.length });
+  const ignored = findIgnoredAcknowledgements(run, repetition);
+  if (ignored === undefined) return undefined;
+  const fact = phrase("resent-despite-replies", ignored);
   return { repetition, fact, shown: pickMessagesToShow(run, repetition) };
 }
 

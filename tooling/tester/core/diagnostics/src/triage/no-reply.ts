@@ -13,6 +13,7 @@
  * then on, that error becomes the headline (repeated-error.ts).
  */
 
+import { isTypeNeverAnswered, mayBeDueToStall } from "@gossip-glomers/checkers";
 import {
   type ClientRequest,
   clientRequests,
@@ -33,11 +34,10 @@ import { explainStop, explainUnanswered } from "../replies/silence.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
-import { mayBeDueToStall } from "./busy-machine.ts";
 import { type Evidence, findError, findWorkUntilEnd } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
-import { findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
+import { findTypePattern } from "./unanswered-types.ts";
 
 /** If the machine stalled for at least this long, we do not blame the node for a single missing reply. */
 const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
@@ -52,7 +52,7 @@ const MAX_LISTED_REQUESTS = 5;
 const MAX_ERROR_DELAY_NS: Nanoseconds = 1e9;
 
 /**
- * @param lateness the longest delay of the workbench's own timers
+ * @param lateness the longest delay of the tester's own timers
  * @param waiting the ids of the requests that the workload's model allows to block
  */
 export function explainMissingReplies(

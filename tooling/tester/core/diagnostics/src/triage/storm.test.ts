@@ -1,8 +1,7 @@
-import { type Checker, checkCounter, checkSetFull } from "@gossip-glomers/checkers";
+import { type Checker, checkCounter, checkSetFull, hasResendingStorm } from "@gossip-glomers/checkers";
 import { type ExactRecord, runOfEvents, typeOf } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
-import { hasResendingStorm } from "./explain-storm.ts";
 
 const GOSSIP = { type: "gossip", message: 7 };
 

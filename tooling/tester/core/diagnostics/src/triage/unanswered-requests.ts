@@ -7,7 +7,7 @@
  * blaming a correct node.
  */
 
-import { isAskedAgain } from "@gossip-glomers/checkers";
+import { hasUnusableReply, isAskedAgain } from "@gossip-glomers/checkers";
 import {
   type CallOutcome,
   type ClientRequest,
@@ -170,12 +170,6 @@ export function describeUnansweredRequests(run: Run): readonly Phrase[] {
   const hasLoss = ({ node, at, until }: ClientRequest) =>
     listLossesDuring(run, at, until).some(({ message }) => message.src === node || message.dest === node);
   return requests.every(hasLoss) ? [total, phrase("each-waited-during-loss")] : [total];
-}
-
-/** Whether the node sent a late or misaddressed reply. Such replies are reported separately. */
-export function hasUnusableReply(run: Run, { request }: ClientRequest): boolean {
-  const { kind, reply } = findOutcome(run, request);
-  return kind === "late" || kind === "possibly-late" || reply !== undefined;
 }
 
 /** Whether the node was killed or paused at or around the time of the request. */

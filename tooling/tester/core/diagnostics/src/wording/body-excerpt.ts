@@ -1,12 +1,12 @@
 /** Shortens a message body for use as a phrase parameter. A whole body can be megabytes long. */
 import {
+  ENVELOPE_FIELDS,
   isExactRecord,
   printExactJson,
   type SendEvent,
   typeOf,
   viewReceivedBody,
 } from "@gossip-glomers/trace";
-import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
 
 type Field = { readonly name: string; readonly json: string };
 

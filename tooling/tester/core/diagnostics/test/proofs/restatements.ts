@@ -56,7 +56,7 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "scripted-faults-unfired",
   // A property of the host, which the nemesis records
   "power-loss-unsimulated",
-  // The result of another run, which the workbench's `verify-experiments.ts` repeats
+  // The result of another run, which the CLI's `verify-experiments.ts` repeats
   "races-without-faults",
   // The behaviour of Maelstrom or Elle, in any run
   "detail-phenomenon",

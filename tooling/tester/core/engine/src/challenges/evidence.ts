@@ -1,5 +1,6 @@
 /** Reduces one run of a challenge to the facts that its verdict rests on. */
-import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
+import { hasFlood } from "@gossip-glomers/checkers";
+import type { Finding } from "@gossip-glomers/diagnostics";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import { isService, type MachineLoad, type TraceEvent } from "@gossip-glomers/trace";
 import type { TestOptions } from "../options/resolved-options.ts";
@@ -134,7 +135,7 @@ export function examineRun(
     ...(kind === "official" && { metrics: collectMetrics(part, judged, options.nodes) }),
     hasUsedService: hasDemand(part, "own transactions") && outcome.events.some(isServiceReply),
     isOnlyRace: findLeadingRace(outcome) !== null,
-    hasExcusedDelay: judged.findings.some((finding) => finding.kind === "busy-machine"),
+    hasExcusedDelay: judged.hasExcusedDelay === true,
   };
   if (judged.fatalMistake !== undefined) {
     return { ...measured, problem: PROBLEMS_BY_MISTAKE[judged.fatalMistake], hasEndedEarly: true };
@@ -165,10 +166,11 @@ function nameProblem(outcome: RunOutcome): string | null {
   return status === "unknown" && hasEndedInStorm(outcome) ? "storm" : PROBLEMS_BY_STATUS[status];
 }
 
-/** Whether the run was stopped before its verdict, and its report shows a message storm instead. */
+/** Whether the run was stopped before its verdict, and had a message storm. */
 export function hasEndedInStorm(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed") return false;
-  return outcome.judged.interrupted !== null && outcome.judged.findings.some(isStormFinding);
+  const { interrupted, wasSuspended, run } = outcome.judged;
+  return interrupted !== null && wasSuspended !== true && hasFlood(run);
 }
 
 /** Returns the standard metrics, plus the trace-derived metrics that the challenge requires. */

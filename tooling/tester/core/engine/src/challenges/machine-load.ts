@@ -1,9 +1,9 @@
 /**
- * Decides which failures CPU load can excuse. Load is the measured time that a node or the workbench waited
+ * Decides which failures CPU load can excuse. Load is the measured time that a node or the tester waited
  * for a CPU because of other programs. It can only cause delays, so it excuses only lateness, and only if the
  * wait occurred at the relevant time. A sleeping node has no excuse, however busy the machine was.
  *
- * Overload is the measured time in which the workbench could not keep up with the nodes' messages. It too
+ * Overload is the measured time in which the tester could not keep up with the nodes' messages. It too
  * excuses only lateness.
  */
 import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
@@ -43,7 +43,7 @@ export interface LoadEvidence {
    * help.
    */
   readonly hasFallenSilent?: boolean;
-  /** The nodes' traffic, if the workbench fell so far behind that this can explain a late reply. */
+  /** The nodes' traffic, if the tester fell so far behind that this can explain a late reply. */
   readonly overload?: Traffic;
 }
 
@@ -109,7 +109,7 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
   return isOverloaded ? { excusingWait, overload: measureTraffic(run, load) } : { excusingWait };
 }
 
-/** Whether the workbench was saturated for most of a client's timeout. */
+/** Whether the tester was saturated for most of a client's timeout. */
 function hasFallenBehind(samples: readonly LoadSample[]): boolean {
   const sumSaturated: Measure = (window) => sumDurations(window.filter(({ isSaturated }) => isSaturated));
   return findLongestWait(samples, CLIENT_TIMEOUT_MS, sumSaturated).waitedMs > CLIENT_TIMEOUT_MS / 2;
@@ -263,15 +263,15 @@ function findLongestWait(samples: readonly LoadSample[], lengthMs: number, measu
 
 /**
  * Returns the worst-case delay of one request and reply: the longest node wait in each sample, plus the
- * workbench's longest stall.
+ * tester's longest stall.
  */
 function measureDelay(samples: readonly LoadSample[]): number {
   return sumNodeWaits(samples) + Math.max(...samples.map(({ stallMs }) => stallMs));
 }
 
 /**
- * Returns the total time that the run may have lost to CPU load. Includes every workbench wait, because
- * messages queue up while the workbench waits.
+ * Returns the total time that the run may have lost to CPU load. Includes every wait of the tester, because
+ * messages queue up while the tester waits.
  */
 function measureLostTime(samples: readonly LoadSample[]): number {
   return sumNodeWaits(samples) + samples.reduce((sum, { waitedMs }) => sum + waitedMs, 0);

@@ -62,7 +62,7 @@ test("the header of a run without preemption does not mention it", () => {
   expect(parseHeader(OFFICIAL).options).not.toHaveProperty("preempt");
 });
 
-test("in the official test of 5b, a guest can read every message from lin-kv before a poll times out", () => {
+test("in the official test of 5b, a node in virtual time can read every message from lin-kv before a poll times out", () => {
   const line = "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 --module node";
   const options = withDefaultLatency(parseTestArguments(line.split(" ")));
   const sends = (options.rate * options.timeLimitSeconds) / 2;

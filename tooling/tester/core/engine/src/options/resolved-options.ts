@@ -12,7 +12,7 @@ export interface Subject {
   /** The shell build command. It runs only when the user typed the command line, never from a stored run. */
   readonly build?: string;
   /**
-   * The nodes' environment variables. A process also inherits the CLI's environment, but a guest does not.
+   * The nodes' environment variables. Only a real process also inherits the CLI's environment.
    */
   readonly env?: Readonly<Record<string, string>>;
 }

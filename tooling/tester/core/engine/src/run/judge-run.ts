@@ -2,7 +2,13 @@
  * Judges a run, live or stored: checkers give the verdict, and diagnostics explain it. The verdict depends
  * only on the run's events, the workload and the `Checks` options.
  */
-import { judge, type RunVerdict, type SearchMonitor, type Validity } from "@gossip-glomers/checkers";
+import {
+  findStallEffects,
+  judge,
+  type RunVerdict,
+  type SearchMonitor,
+  type Validity,
+} from "@gossip-glomers/checkers";
 import { diagnose, type Finding, phrase, plainFinding } from "@gossip-glomers/diagnostics";
 import { milliseconds } from "@gossip-glomers/simulator/vocabulary";
 import {
@@ -64,6 +70,8 @@ interface Judgement {
   readonly datum: DatumRecord;
   /** Computed when they are first read, because explaining takes longer than judging. */
   readonly findings: readonly Finding[];
+  /** See `RunResult`. */
+  readonly wasSuspended?: boolean;
 }
 
 /** @throws {WorkloadError} if the workload's own code is at fault */
@@ -99,6 +107,7 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
       verdict,
       datum,
       findings: [plainFinding("interrupted", "warning", { headline })],
+      wasSuspended: true,
     };
   }
   return {
@@ -139,6 +148,13 @@ function runCheckers(
   const analysis = verdict.parts.get("workload")?.analysis;
   if (analysis?.kind === "model-error") throw analysis.error.cause;
   return verdict;
+}
+
+/** Whether a stall of the machine may have caused a late reply or a timeout. */
+export function hasExcusedDelay(run: Run, { nodeFaults: { analysis } }: RunVerdict): boolean {
+  if (analysis?.kind !== "node-faults") return false;
+  const { lateReplies, timeouts } = findStallEffects(run, analysis.excused, analysis.lateness);
+  return lateReplies.length > 0 || timeouts.length > 0;
 }
 
 /** Tells diagnostics which replies the workload expects. */

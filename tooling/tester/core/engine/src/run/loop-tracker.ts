@@ -3,7 +3,7 @@
  * in a message-heavy run, yet we need the counts only during a long burst. The tracker therefore buffers
  * recent events, and counts hops on demand. Older events go uncounted, so at worst we detect a loop later.
  */
-import { HopCounter } from "@gossip-glomers/diagnostics";
+import { HopCounter } from "@gossip-glomers/checkers";
 import type { SendEvent, TraceEvent } from "@gossip-glomers/trace";
 
 /**

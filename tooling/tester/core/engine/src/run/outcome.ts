@@ -78,6 +78,10 @@ export interface RunResult {
   readonly figuresEnd?: Nanoseconds | undefined;
   /** The reason for which the run was aborted, or null if it completed. */
   readonly interrupted: string | null;
+  /** Set if the run has no verdict because it was suspended. Its traffic and delays then prove nothing. */
+  readonly wasSuspended?: boolean;
+  /** Set if a late reply or a timeout was blamed on a busy machine. */
+  readonly hasExcusedDelay?: boolean;
   /** Set if a node's mistake has ended the run early. The verdict is about the run up to then. */
   readonly fatalMistake?: FatalMistake | undefined;
   /** The command line that repeats the run. */

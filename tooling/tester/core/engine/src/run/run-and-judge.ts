@@ -7,8 +7,13 @@
  * same events, in Node and in a browser.
  */
 
-import type { SearchMonitor } from "@gossip-glomers/checkers";
-import { hasResendingStorm } from "@gossip-glomers/diagnostics";
+import {
+  hasResendingStorm,
+  mayBeSlowStart,
+  type RunError,
+  type SearchMonitor,
+} from "@gossip-glomers/checkers";
+import { addLoggedErrors, explainCrash, identifyCrash } from "@gossip-glomers/diagnostics";
 import { type FatalMistake, runSimulation, SetupError } from "@gossip-glomers/simulator";
 import { DEFAULT_START_DATE } from "@gossip-glomers/simulator/vocabulary";
 import { type DatumRecord, keyword, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
@@ -17,8 +22,7 @@ import { buildTestCommand } from "../options/command-line.ts";
 import { findRealTimeNeed, type RealTimeNeed } from "../options/parsers.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { WorkloadError } from "../workloads/define/workload-error.ts";
-import { addLoggedErrors, explainCrash, identifyCrash, mayBeSlowStart } from "./crash-reason.ts";
-import { judgeRun } from "./judge-run.ts";
+import { hasExcusedDelay, judgeRun } from "./judge-run.ts";
 import { MessageCounter } from "./message-counter.ts";
 import type { RunOutcome, RunResult } from "./outcome.ts";
 import { readRecordedChecks } from "./recorded-checks.ts";
@@ -148,13 +152,14 @@ export async function streamRun(
       const realTimeNeed = stormLimit.isStormRising ? undefined : findRealTimeNeed(error);
       // Skip the events of an over-budget run, which explain nothing and may not fit in memory.
       const run = runOfEvents(realTimeNeed?.cause === "budget" ? [] : listEvents());
+      const runError = toRunError(error);
       const mutesNodes = config.options.maelstromCompat;
       return {
         crash: {
-          reason: explainCrash(error, run, { mutesNodes }),
-          briefReason: explainCrash(error, run, { isBrief: true, mutesNodes }),
-          signature: identifyCrash(error, run),
-          isNodesFault: !mayBeSlowStart(error, run),
+          reason: explainCrash(runError, run, { mutesNodes }),
+          briefReason: explainCrash(runError, run, { isBrief: true, mutesNodes }),
+          signature: identifyCrash(runError, run),
+          isNodesFault: !mayBeSlowStart(runError, run),
           hasSetupFailed: error instanceof SetupError,
           ...(stormLimit.isStormRising ? { isStorm: true } : { realTimeNeed }),
         },
@@ -167,6 +172,12 @@ export async function streamRun(
   }
   if (overBudget !== null) return { crash: overBudget, stopReason: null };
   return { crash: null, stopReason: stormLimit.stopReason, wallClockDay: findWallClockDay() };
+}
+
+function toRunError(thrown: unknown): RunError {
+  if (!(thrown instanceof Error)) return { name: "error", message: String(thrown) };
+  const { name, message } = thrown;
+  return thrown instanceof SetupError ? { name, message, setupFailure: thrown.failure } : { name, message };
 }
 
 function blameVirtualTime(realTimeNeed: RealTimeNeed): Omit<Crash, "reason"> {
@@ -271,6 +282,8 @@ function judgeEvents(
     duration: events.at(-1)?.at ?? 0,
     figuresEnd: verdict.verdict.figuresEnd,
     interrupted,
+    ...(verdict.wasSuspended && { wasSuspended: true }),
+    ...(!verdict.wasSuspended && hasExcusedDelay(run, verdict.verdict) && { hasExcusedDelay: true }),
     ...(fatalMistake !== undefined && { fatalMistake }),
     workloadFile: options.workloadFile,
     again: config.again ?? buildTestCommand(options, seed),

@@ -2,8 +2,8 @@
  * Finds the times at which a run does something new. Repeats are ignored: the final phase may request a
  * missing record for ten seconds, and a timer may resend the same gossip throughout the recovery period.
  */
-import { fingerprintFields } from "@gossip-glomers/diagnostics";
 import {
+  fingerprintFields,
   isClient,
   type Nanoseconds,
   type Run,

@@ -1,28 +1,22 @@
 /** Explains why a test could not be run to its end. */
-import { checkNodeFaults } from "@gossip-glomers/checkers";
-import {
-  describeLoggedErrors,
-  describeOptionWarnings,
-  describeRestart,
-  describeSetupException,
-  explainDuplicateReplies,
-  explainInvalidSetupReply,
-  explainServiceRequests,
-  explainSetupFailure,
-  explainUnmatchedReplies,
-  explainVerdict,
-  type Finding,
-  findCallBlockingInit,
-  findLoggedError,
-  omitBacktraces,
-  phrase,
-  removeColours,
-  render,
-  rewordViolation,
-} from "@gossip-glomers/diagnostics";
-import { SetupError } from "@gossip-glomers/simulator";
-import type { Run } from "@gossip-glomers/trace";
-import { adviseOnImport } from "./import-advice.ts";
+import { checkNodeFaults, hasDeadlock, type RunError } from "@gossip-glomers/checkers";
+import type { Run, SetupFailure } from "@gossip-glomers/trace";
+import { adviseOnImport } from "../crashes/launch-advice.ts";
+import type { Finding } from "../finding/finding.ts";
+import { describeLoggedErrors } from "../logs/logged-errors.ts";
+import { describeOptionWarnings } from "../logs/option-warnings.ts";
+import { findLoggedError, omitBacktraces } from "../logs/stack-trace.ts";
+import { explainUnmatchedReplies } from "../replies/explain-unmatched-replies.ts";
+import { findCallBlockingInit } from "../replies/failed-operation.ts";
+import { explainDuplicateReplies } from "../triage/duplicate-reply.ts";
+import { explainServiceRequests } from "../triage/service-request.ts";
+import { removeColours } from "../wording/excerpts.ts";
+import { phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
+import { rewordViolation } from "../wording/violations.ts";
+import { explainVerdict } from "./explain.ts";
+import { explainInvalidSetupReply, explainSetupFailure } from "./setup-failure.ts";
+import { describeRestart, describeSetupException } from "./setup-steps.ts";
 
 /** Matches the number of stderr lines that Maelstrom shows for a crashed node. */
 const STDERR_TAIL_LINES = 32;
@@ -47,11 +41,10 @@ interface CrashWording {
  * or the client dropped it, we report that instead of the timeout. A deadlock is reported before the timeout.
  */
 export function explainCrash(
-  thrown: unknown,
+  { message, setupFailure: failure }: RunError,
   run: Run,
   { isBrief = false, mutesNodes = false }: CrashWording = {},
 ): string {
-  const message = thrown instanceof Error ? thrown.message : String(thrown);
   const [firstLine = "", ...hints] = message.split("\n");
   const importAdvice = adviseOnImport(firstLine);
   if (importAdvice !== null) hints.push(importAdvice);
@@ -59,15 +52,15 @@ export function explainCrash(
   if (exception.length > 0)
     return [...exception, ...(importAdvice === null ? [] : [importAdvice])].join("\n");
   const unmatchedReplies = explainUnmatchedReplies(run).map(({ summary }) => summary);
-  if (!(thrown instanceof SetupError)) {
+  if (failure === undefined) {
     return [firstLine, ...locateThrownError(run, firstLine), ...unmatchedReplies, ...hints].join("\n");
   }
 
-  const { node, problem } = thrown.failure;
+  const { node, problem } = failure;
   const isTimeout = problem === "timeout";
   const mutingReply = mutesNodes && isTimeout ? findMutingReply(run, node) : undefined;
   if (mutingReply !== undefined) return [...formatWithQuotes(mutingReply), firstLine].join("\n");
-  const invalidReply = explainInvalidSetupReply(run, thrown.failure);
+  const invalidReply = explainInvalidSetupReply(run, failure);
   if (invalidReply !== undefined) {
     const restart = describeRestart(run, node).map((line) => render(line));
     return [
@@ -87,11 +80,11 @@ export function explainCrash(
   lines.push(...restart.map((line) => render(line)));
   const serviceRequests = explainServiceRequests(run);
   lines.unshift(...serviceRequests.flatMap(formatWithQuotes));
-  const blockingCall = isInitTimeout(thrown) ? findCallBlockingInit(run, node) : null;
+  const blockingCall = isInitTimeout(failure) ? findCallBlockingInit(run, node) : null;
   const findings = listFaults(run, node, blockingCall?.params.callee);
   const deadlock = findings.find(({ kind }) => kind === "deadlock");
   if (deadlock !== undefined) lines.unshift(deadlock.story.headline, deadlock.story.because);
-  const { facts, advice } = explainSetupFailure(run, thrown.failure);
+  const { facts, advice } = explainSetupFailure(run, failure);
   if (facts.length > 0) lines.push(render(facts));
   lines.push(...findings.filter((finding) => finding !== deadlock).map(({ summary }) => summary));
 
@@ -106,7 +99,7 @@ export function explainCrash(
   return [...lines, ...hints, ...advice.map((sentence) => render(sentence))].join("\n");
 }
 
-function isInitTimeout({ failure }: SetupError): boolean {
+function isInitTimeout(failure: SetupFailure): boolean {
   return failure.problem === "timeout" && failure.type === "init";
 }
 
@@ -129,24 +122,13 @@ export function addLoggedErrors(reason: string, run: Run): string {
  * Returns a signature for the crash. Crashes with the same cause get the same signature, even on different
  * nodes.
  */
-export function identifyCrash(thrown: unknown, run: Run): string {
-  if (!(thrown instanceof SetupError)) return thrown instanceof Error ? thrown.name : "error";
+export function identifyCrash({ name, setupFailure: failure }: RunError, run: Run): string {
+  if (failure === undefined) return name;
   const findings = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
-  const finding = findings.find(({ node, severity }) => node === thrown.failure.node && severity === "error");
+  const finding = findings.find(({ node, severity }) => node === failure.node && severity === "error");
   if (finding !== undefined) return finding.signature ?? finding.kind;
-  if (isInitTimeout(thrown)) return "no reply to init";
-  return thrown.failure.problem === "timeout" ? "no reply in the setup" : "wrong reply in the setup";
-}
-
-/** Whether a slow machine can explain the error. Slowness never explains a node's exit or invalid output. */
-export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
-  if (!(thrown instanceof SetupError)) return true;
-  if (explainServiceRequests(run).length > 0) return false;
-  const hasFault = run.nodeFaults.some(
-    ({ node, fault }) => node === thrown.failure.node && fault.fault !== "late-reply",
-  );
-  const hasUnfinishedLine = thrown.failure.problem !== "exit" && thrown.failure.hasUnfinishedLine === true;
-  return !hasFault && !hasDeadlock(run) && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0;
+  if (isInitTimeout(failure)) return "no reply to init";
+  return failure.problem === "timeout" ? "no reply in the setup" : "wrong reply in the setup";
 }
 
 /**
@@ -193,10 +175,6 @@ function listFaults(run: Run, node: string, awaitedPeer: string | undefined): re
     return finding.kind === "deadlock" || (awaitedPeer !== undefined && finding.node === awaitedPeer);
   };
   return explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false })).filter(isRelevant);
-}
-
-function hasDeadlock(run: Run): boolean {
-  return run.nodeFaults.some(({ fault }) => fault.fault === "deadlock");
 }
 
 function readStderrTail(run: Run, node: string): readonly string[] {

@@ -13,16 +13,16 @@
  */
 
 import {
+  fingerprintMessage,
   groupBy,
   isBetweenNodes,
   Journal,
+  maxBy,
   type Nanoseconds,
   type Run,
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/trace";
-import { fingerprintMessage } from "../evidence/message-body.ts";
-import { maxBy } from "../performance/max-by.ts";
 
 /**
  * We report a link only if it carried at least this many distinct requests, and the oldest was sent at least

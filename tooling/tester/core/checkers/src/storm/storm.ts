@@ -1,5 +1,5 @@
 /**
- * Detects a message storm. explain-storm.ts explains its cause.
+ * Detects a message storm. It makes no run invalid, but it can stop a run, which then fails a challenge.
  *
  * Replies to clients may still be right, so Maelstrom does not object. But queues grow until clients time
  * out, and then every other symptom points at the wrong place.
@@ -15,18 +15,18 @@
 
 import {
   countBefore,
+  fingerprintFields,
+  fingerprintMessage,
   groupBy,
-  hasFaults,
   involvesClient,
   isClient,
   Journal,
+  matchCopiesOf,
   type Nanoseconds,
   perRun,
   type Run,
   type SendEvent,
 } from "@gossip-glomers/trace";
-import { fingerprintFields, fingerprintMessage, matchCopiesOf } from "../evidence/message-body.ts";
-import { isTimeout } from "../exceptions/client-failure.ts";
 import {
   type ForwardingLoop,
   findCirculatingValue,
@@ -76,8 +76,6 @@ export interface Storm {
   readonly loop: ForwardingLoop | null;
   /** Set if endless retries are the only reason that the traffic counts as a storm. */
   readonly retries: EndlessRetries | null;
-  /** How many operations timed out in a run without faults. */
-  readonly timeouts: number;
 }
 
 /** One message that a node sent over and over on one link. */
@@ -94,6 +92,11 @@ export interface Repetition {
 
 export function findStorm(run: Run): Storm | null {
   return cachedStorm(run).storm;
+}
+
+/** Whether the run has a storm other than endless retries, whose traffic is too light to stop a run. */
+export function hasFlood(run: Run): boolean {
+  return findStorm(run)?.retries === null;
 }
 
 /** `perRun` caches only objects, so the result is wrapped. */
@@ -139,7 +142,6 @@ function detectStorm(run: Run): Storm | null {
     replyChain,
     loop,
     retries: null,
-    timeouts: hasFaults(run) ? 0 : run.history.filter((op) => isTimeout(run, op)).length,
   };
   if (isStorm) return storm;
 

@@ -10,6 +10,7 @@
  */
 import {
   bodyField,
+  flattenFields,
   getOrAdd,
   isClient,
   isService,
@@ -18,7 +19,6 @@ import {
   type TraceEvent,
   typeOf,
 } from "@gossip-glomers/trace";
-import { flattenFields } from "../evidence/message-body.ts";
 
 export interface Hop {
   readonly request: SendEvent;

@@ -14,10 +14,14 @@
 import {
   clientRequests,
   type Delivery,
+  fingerprintFields,
+  fingerprintPayload,
   getOrAdd,
   groupBy,
   isBetweenNodes,
   Journal,
+  matchCopiesOf,
+  maxBy,
   type Nanoseconds,
   perRun,
   type Run,
@@ -25,8 +29,6 @@ import {
   type TraceEvent,
   typeOf,
 } from "@gossip-glomers/trace";
-import { fingerprintFields, fingerprintPayload, matchCopiesOf } from "../evidence/message-body.ts";
-import { maxBy } from "../performance/max-by.ts";
 import { type Hop, HopCounter } from "./hop-counter.ts";
 
 /**

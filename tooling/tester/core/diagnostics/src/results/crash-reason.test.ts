@@ -1,12 +1,23 @@
-import { phrase, render } from "@gossip-glomers/diagnostics";
-import { regex, toPattern } from "@gossip-glomers/diagnostics/testing";
-import { SetupError } from "@gossip-glomers/simulator";
-import { runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
+import { mayBeSlowStart, type RunError } from "@gossip-glomers/checkers";
+import { runOfEvents, type SetupFailure, type TraceEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
-import { explainCrash, mayBeSlowStart } from "./crash-reason.ts";
+import { regex, toPattern } from "../../test/patterns.ts";
+import { adviseOnImport } from "../crashes/launch-advice.ts";
+import { phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
+import { explainCrash } from "./crash-reason.ts";
+
+function createSetupError(
+  setupFailure: SetupFailure,
+  description: string,
+  hints: readonly string[],
+): RunError {
+  const message = [`${setupFailure.node} ${description}`, ...hints].join("\n");
+  return { name: "SetupError", message, setupFailure };
+}
 
 const INIT_TIMEOUT = { node: "n0", problem: "timeout", type: "init", msgId: 1 } as const;
-const error = new SetupError(INIT_TIMEOUT, "did not reply to init within 10 s", []);
+const error = createSetupError(INIT_TIMEOUT, "did not reply to init within 10 s", []);
 
 const NO_OUTPUT = render(phrase("no-line-on-stdout"));
 const REPLY_ADVICE = render(phrase("advice-reply-to-setup", { type: "init", msgId: 1 }));
@@ -47,7 +58,7 @@ test.each([
     { kind: "recv", at: 0, id: 1 },
   ];
   const run = runOfEvents([...initRequest, ...(isMissed ? [exit, ...topology] : [...topology, exit])]);
-  const reason = explainCrash(new SetupError({ node: "n0", problem: "exit" }, "exited", []), run);
+  const reason = explainCrash(createSetupError({ node: "n0", problem: "exit" }, "exited", []), run);
   const sentence = render(phrase("exited-before-setup-message", { node: "n0", type: "topology" }));
   expect(reason.includes(sentence)).toBe(isMissed);
 });
@@ -79,7 +90,9 @@ test("a request that a service ignored during init is shown with its JSON, in pl
 });
 
 test("an error that no node caused is reported unchanged", () => {
-  expect(explainCrash(new Error("the disk is full"), runOfEvents([]))).toBe("the disk is full");
+  expect(explainCrash({ name: "Error", message: "the disk is full" }, runOfEvents([]))).toBe(
+    "the disk is full",
+  );
 });
 
 test("the node's protocol violations are followed by the tail of its stderr", () => {
@@ -97,7 +110,7 @@ test("the node's protocol violations are followed by the tail of its stderr", ()
 });
 
 test("names only the missing newline, and does not blame the machine for it", () => {
-  const unfinished = new SetupError({ ...INIT_TIMEOUT, hasUnfinishedLine: true }, "did not reply", [
+  const unfinished = createSetupError({ ...INIT_TIMEOUT, hasUnfinishedLine: true }, "did not reply", [
     "No newline.",
   ]);
   const run = runOfEvents(initRequest);
@@ -109,12 +122,12 @@ test("names only the missing newline, and does not blame the machine for it", ()
 test("a node that exits with 0 is told to keep running", () => {
   const fault = { fault: "exited", code: 0, signal: null, stdout: [], stderr: [] } as const;
   const run = runOfEvents([{ kind: "fault", at: 0, node: "n0", fault }]);
-  const exit = new SetupError({ node: "n0", problem: "exit" }, "exited", []);
+  const exit = createSetupError({ node: "n0", problem: "exit" }, "exited", []);
   expect(explainCrash(exit, run)).toContain(render(phrase("advice-run-until-killed")));
 });
 
 test("a reply of the wrong type is told the right one, and nothing about in_reply_to", () => {
-  const wrongType = new SetupError(
+  const wrongType = createSetupError(
     { ...INIT_TIMEOUT, problem: "wrong-type", type: "topology" },
     "failed",
     [],
@@ -147,7 +160,7 @@ test("names the author's frame of a crash at startup, and does not blame the mac
   ];
   const fault = { fault: "exited", code: 1, signal: null, stdout: [], stderr } as const;
   const run = runOfEvents([{ kind: "fault", at: 0, node: "n0", fault }]);
-  const error = new SetupError({ node: "n0", problem: "exit" }, "exited", []);
+  const error = createSetupError({ node: "n0", problem: "exit" }, "exited", []);
   expect(explainCrash(error, run)).toMatch(
     toPattern('"KeyError: 3"', phrase("raised-at", { node: "n0", file: "node.py", line: 4 })),
   );
@@ -219,4 +232,15 @@ test("a log line that mentions init_ok is not taken for the reply", () => {
   const fault = { fault: "not-json", line: "sending type init_ok", reason: "it is not" } as const;
   const run = runOfEvents([...initRequest, { kind: "fault", at: 1, node: "n0", fault }]);
   expect(explainCrash(error, run)).toMatch(/^n0 did not reply to init/);
+});
+
+test.each([
+  ["linKv", "The requested module 'glomers' does not provide an export named 'linKv'"],
+  ["seqKv", "The requested module 'glomers' does not provide an export named 'seqKv'"],
+])("a wrong import of %s gets the name of the right package", (name, error) => {
+  expect(adviseOnImport(error)).toContain(`Import ${name} from "@gossip-glomers/kv-client"`);
+});
+
+test("another missing export gets no advice", () => {
+  expect(adviseOnImport("does not provide an export named 'sever'")).toBeNull();
 });
