@@ -1,6 +1,6 @@
 /**
  * Measures how many messages and megabytes each runtime handles in 30 s of CPU time. An official test takes
- * that long in real time, so these are the figures for `budgets.ts` in the `host` package.
+ * that long in real time, so these are the figures for the `budget` of each language's `Runtime`.
  *
  *     node bench/budgets.ts [go javascript python rust server]
  *

@@ -1,15 +1,10 @@
-/** Performs the jobs of `worker-jobs.ts` in a guest worker. */
+/** Performs the jobs of `worker-jobs.ts` in a worker thread. */
 import "./abort-signal-any.ts";
 import { connectWorkload, type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
-import {
-  type JobContext,
-  type RunEnd,
-  type SimulatedRun,
-  serveJobs,
-  watchRealIo,
-} from "@gossip-glomers/host/worker";
+import { type JobContext, type RunEnd, type SimulatedRun, serveJobs } from "@gossip-glomers/host/worker";
 import type { Progress } from "@gossip-glomers/simulator";
 import { explore, type ScheduleHooks } from "./explore/explore.ts";
+import { type BuiltProgram, loadProgram } from "./run/load-program.ts";
 import type { TestCase } from "./run/test.ts";
 import type {
   ExploreJob,
@@ -59,20 +54,6 @@ function judge(
   return judgeRecording({ options: run.options, seed: run.seed, workload, invariants, mayShareState }, run);
 }
 
-async function streamUntilRealIo(
-  config: Parameters<Context["stream"]>[0],
-  context: Context,
-): Promise<RunEnd> {
-  if (context.program.language !== "server") return context.stream(config);
-  const found = new AbortController();
-  const watch = watchRealIo(context.program, () => found.abort());
-  const signal = AbortSignal.any([context.signal, found.signal]);
-  const run = await context.stream({ ...config, signal }).finally(watch.stop);
-  const realTimeNeed = watch.getNeed();
-  if (realTimeNeed === undefined) return run;
-  return { ...run, crash: { reason: realTimeNeed.reason, isNodesFault: false, realTimeNeed } };
-}
-
 async function performRun(job: RunJob, context: Context): Promise<Result> {
   const { workload, signal, simulate, stream, notify, directory } = context;
   const progress = (latest: Progress): void => notify({ kind: "progress", progress: latest });
@@ -90,7 +71,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
     ...(job.baseline && { baseline: job.baseline }),
     observer: job.reportsProgress ? { progress } : {},
   };
-  if (job.stopsAtRealIo) return { run: await streamUntilRealIo(config, context) };
+  if (job.stopsAtRealIo) return { run: await context.streamUntilRealIo(config) };
   if (job.kind === "run") return { run: await stream(config) };
   const run = await simulate(config);
   if (signal.aborted) return { run };
@@ -126,7 +107,7 @@ async function performRecording(
   return { run: null, summary: { executions: await record({ options, seed, workload }, request) } };
 }
 
-serveJobs<Job, JobNote, JobSummary>(async (job, jobContext) => {
+serveJobs<BuiltProgram, Job, JobNote, JobSummary>(loadProgram, async (job, jobContext) => {
   const context = { ...jobContext, workload: await loadWorkload(job, jobContext) };
   if (job.kind === "record") return performRecording(job, context);
   return job.kind === "explore" ? performExploration(job, context) : performRun(job, context);

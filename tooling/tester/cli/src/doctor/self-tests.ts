@@ -3,14 +3,13 @@
  * file, which may point to project code that `doctor` must not run.
  */
 import { findRealTimeNeed } from "@gossip-glomers/engine";
-import { loadPythonSelfTest, loadRustBuild } from "@gossip-glomers/host/node";
 import { type Finding, ok, warning } from "@gossip-glomers/maelstrom";
 import { getWorkerOptions } from "../program/resolve-subject.ts";
 import { createSelfTestRunner } from "../program/self-test.ts";
 
 export function examinePython(directory: string): Promise<Finding> {
   return examineLanguage("Python", "a node that uses python3 cannot run in virtual time", async () => {
-    const { assertRunnerWorks, buildSelfTest } = await loadPythonSelfTest();
+    const { assertRunnerWorks, buildSelfTest } = await import("@gossip-glomers/host/python/build/self-test");
     const program = await buildSelfTest(directory);
     await assertRunnerWorks(program, createSelfTestRunner(getWorkerOptions(directory)));
     return program.version;
@@ -19,7 +18,7 @@ export function examinePython(directory: string): Promise<Finding> {
 
 export function examineRust(directory: string): Promise<Finding> {
   return examineLanguage("Rust", "a node in Rust cannot run in virtual time", async () => {
-    const { findToolchain, prepareShim } = await loadRustBuild();
+    const { findToolchain, prepareShim } = await import("@gossip-glomers/host/rust/build/build");
     const toolchain = await findToolchain("/");
     await prepareShim(toolchain, createSelfTestRunner(getWorkerOptions(directory)));
     return toolchain.version;

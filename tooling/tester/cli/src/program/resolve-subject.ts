@@ -95,8 +95,8 @@ export async function resolveSubject(
     // Another runtime can take over the worker, unless a program may already have changed its globals.
     const loadAs = (other: Runtime) => load(other, worker?.program === null ? releaseWorker() : undefined);
     try {
-      const guest = { subject, path, signal: controls.signal };
-      const program = await runtime.build(guest, options);
+      const located = { subject, path, signal: controls.signal };
+      const program = await runtime.build(located, options);
       const loadBuilt = async (): Promise<ResolvedModule> => {
         const pool = await WorkerPool.create(
           { ...workerOptions, ...poolOptions, program: { ...program, env } },
@@ -106,7 +106,7 @@ export async function resolveSubject(
         watch?.lendWorker(pool);
         return { kind: "module", pool, runtime };
       };
-      const loader = { guest, options, workerOptions, loadBuilt, loadAs, warn };
+      const loader = { located, options, workerOptions, loadBuilt, loadAs, warn };
       return await (runtime.load?.(program, loader) ?? loadBuilt());
     } finally {
       if (!keepsWorker) releaseWorker()?.end();

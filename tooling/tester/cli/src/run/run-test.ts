@@ -27,7 +27,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import { watchRun } from "../process/watchdog.ts";
 import { type Executable, toHostOptions } from "../program/executable.ts";
 import type { FunctionSubject, TestSubject } from "../program/resolved-subject.ts";
-import type { ResolvedModule, SourceLines } from "../program/runtimes/runtime.ts";
+import type { LoadInThisThread, ResolvedModule, SourceLines } from "../program/runtimes/runtime.ts";
 import { enterScratchFolders } from "../program/scratch-folders.ts";
 import type { BaseRunConfig, Execution } from "./execution.ts";
 import { LoadMonitor } from "./machine-load.ts";
@@ -115,22 +115,23 @@ export async function execute({ subject, ...test }: Test, controls: RunControls)
       return runFunction(subject, config);
     case "module": {
       // Only a worker can detect a node's real I/O.
-      const mayMove =
-        config.stopsAtRealIo !== true && subject.runtime.mayRunInThisThread?.(subject.pool.program);
-      return mayMove && isBeingDebugged() ? runUnderDebugger(subject, config) : runOnWorker(subject, config);
+      const mayMove = config.stopsAtRealIo !== true && isBeingDebugged();
+      const load = mayMove && subject.runtime.getThreadLoader?.(subject.pool.program);
+      return load ? runUnderDebugger(subject, load, config) : runOnWorker(subject, config);
     }
   }
 }
 
 async function runUnderDebugger(
   { pool, runtime }: ResolvedModule,
+  load: LoadInThisThread,
   config: BaseRunConfig,
 ): Promise<Execution> {
-  const { runInThisThread } = await import("@gossip-glomers/host/server");
+  const { runInThisThread } = await import("@gossip-glomers/host/worker/run-in-this-thread");
   const release = await debuggedThread.acquire(1);
   const { mayShareState } = runtime;
   const run = (dataDirectory?: string) =>
-    useThisThread(config, (rest) => runInThisThread(pool.program, { ...rest, mayShareState }, dataDirectory));
+    useThisThread(config, (rest) => runInThisThread(() => load(dataDirectory), { ...rest, mayShareState }));
   const { outcome, files, ioReach } = await pool.withoutWorker(run).finally(release);
   return { outcome, machineLoad: null, files: getStatus(outcome) === "valid" ? [] : files, ioReach };
 }

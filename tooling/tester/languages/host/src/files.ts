@@ -1,9 +1,9 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
-import { join, relative, resolve, sep } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/trace";
-import { isFolder } from "@gossip-glomers/trace/file-system";
+import { isFolder, listAncestors } from "@gossip-glomers/trace/file-system";
 
 /**
  * Reads a program's source file or manifest as Node does: as UTF-8, without its byte order mark. Invalid bytes
@@ -11,6 +11,11 @@ import { isFolder } from "@gossip-glomers/trace/file-system";
  */
 export function readProgramFile(path: string): string {
   return new TextDecoder().decode(readFileSync(path));
+}
+
+/** Returns the nearest folder above `file` that has a file of this name. */
+export function findFolderWith(name: string, file: string): string | null {
+  return listAncestors(dirname(file)).find((folder) => existsSync(join(folder, name))) ?? null;
 }
 
 /** Returns the path that reports show, relative to the user's directory. */

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 
 /** The entries of this folder that any runtime may use, from the lowest layer to the highest. */
 const SHARED = [
+  "bundled-script.ts",
   "debugger.ts",
   "files.ts",
   "read-stack.ts",
@@ -13,9 +14,13 @@ const SHARED = [
   "real-timers.ts",
   "build-cache.ts",
   "self-test.ts",
+  "load-errors.ts",
+  "loadable-program.ts",
   "host",
   "record",
   "process",
+  "loaded-program.ts",
+  "worker",
 ];
 
 /**
@@ -24,17 +29,8 @@ const SHARED = [
  */
 const RUNTIMES = [["go"], ["javascript", "server"], ["python"], ["rust"]];
 
-/** The entries that choose among the runtimes. */
-const ABOVE_RUNTIMES = [
-  "loadable-program.ts",
-  "worker",
-  "index.ts",
-  "node.ts",
-  "recorder.ts",
-  "server.ts",
-  "typescript.ts",
-  "worker.ts",
-];
+/** The entry points of the package. */
+const ABOVE_RUNTIMES = ["index.ts", "node.ts", "recorder.ts", "typescript.ts", "worker.ts"];
 
 function listLayers(runtimes: readonly (readonly string[])[]): readonly string[] {
   return [...SHARED, ...runtimes.flat(), ...ABOVE_RUNTIMES];

@@ -1,21 +1,27 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { expect, onTestFinished, vi } from "vitest";
-import { SharedCore, TURNS_PER_INTERVAL, UNPINNED_TURNS } from "../src/process/shared-core.ts";
+import { type SharedCore, TURNS_PER_INTERVAL, UNPINNED_TURNS } from "../src/process/shared-core.ts";
 
 export const canPin: boolean = process.platform === "linux" && availableParallelism() > 1;
 
 /** Options for a run that takes more than `TURNS_PER_INTERVAL` turns. */
 export const LONG_RUN = "--node-count 3 --rate 1000 --time-limit 3";
 
-/** Checks the CPU affinity of this thread and the nodes while pinned, while unpinned, and after the run. */
-export async function expectSharedCore(run: () => Promise<unknown>): Promise<void> {
+type Methods = Pick<SharedCore, "addNode" | "noteTurn">;
+
+/**
+ * Checks the CPU affinity of this thread and the nodes while pinned, while unpinned, and after the run.
+ *
+ * @param prototype - that of the `SharedCore` which the language uses. This file imports another copy.
+ */
+export async function expectSharedCore(prototype: Methods, run: () => Promise<unknown>): Promise<void> {
   const allCores = readCores("/proc/thread-self");
-  const { noteTurn } = SharedCore.prototype;
-  const addNode = vi.spyOn(SharedCore.prototype, "addNode");
+  const { noteTurn } = prototype;
+  const addNode = vi.spyOn(prototype, "addNode");
   const samples: string[][] = [];
   let turnCount = 0;
-  vi.spyOn(SharedCore.prototype, "noteTurn").mockImplementation(function (this: SharedCore) {
+  vi.spyOn(prototype, "noteTurn").mockImplementation(function (this: Methods) {
     noteTurn.call(this);
     turnCount += 1;
     if (![0, UNPINNED_TURNS].includes(turnCount % TURNS_PER_INTERVAL)) return;

@@ -6,10 +6,10 @@ import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { traceLine } from "@gossip-glomers/trace";
 import { beforeAll, describe, expect, test } from "vitest";
 import { buildGoProgram } from "../src/go/build/build.ts";
+import { buildInstrumented } from "../src/go/build/build-instrumented.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
-import { buildGoGuest, type LoadableProgram } from "../src/loadable-program.ts";
+import { loadProgram, type Program } from "../src/go/worker.ts";
 import { Recorder } from "../src/record/recorder.ts";
-import { loadProgram } from "../src/worker/load-program.ts";
 import { listMisplacedReplies } from "./misplaced-replies.ts";
 import { listStalledLines } from "./stalled-lines.ts";
 import { useTempDirectories } from "./temp-directories.ts";
@@ -37,17 +37,17 @@ function locate(name: string): string {
 }
 
 describe.skipIf(!hasGo)("a Go program in virtual time", () => {
-  let program: LoadableProgram;
-  let stalls: LoadableProgram;
+  let program: Program;
+  let stalls: Program;
 
   beforeAll(async () => {
-    program = await buildGoGuest(PROGRAM, [], { directory: PROGRAM, notify: expect.unreachable });
-    stalls = await buildGoGuest(STALLS, [], { directory: PROGRAM, notify: expect.unreachable });
+    program = await buildInstrumented(PROGRAM, [], { directory: PROGRAM, notify: expect.unreachable });
+    stalls = await buildInstrumented(STALLS, [], { directory: PROGRAM, notify: expect.unreachable });
   }, GO_BUILD_TIMEOUT_MS);
 
-  async function run(variant: string, flags: string, recorder?: Recorder, guest: LoadableProgram = program) {
+  async function run(variant: string, flags: string, recorder?: Recorder, built: Program = program) {
     const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
-    const loaded = await loadProgram({ ...guest, args: [variant] });
+    const loaded = loadProgram({ ...built, args: [variant] });
     const recorded = recorder && (await loaded.prepareRecording?.(options, recorder));
     const createNodes = recorded ?? loaded.prepareRun(options);
     const { environment } = createNodes(() => {});
@@ -96,7 +96,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
       "",
       BUSY,
       undefined,
-      await buildGoGuest(join(PROGRAM, "registry"), [], config),
+      await buildInstrumented(join(PROGRAM, "registry"), [], config),
     );
     expect(findings[0]?.kind).toBe("data-race");
     expect(findings[0]?.story.quotes?.join("\n")).toContain("registry[id] = true");
@@ -191,8 +191,8 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     ["waits-after-reply", []],
   ])("names the line of a reader only if that holds up the messages (%s)", async (variant, expected) => {
     const recorder = new Recorder();
-    const guest = variant.startsWith("reader-") ? stalls : program;
-    await run(variant, "--node-count 1 --rate 10 --time-limit 4", recorder, guest);
+    const built = variant.startsWith("reader-") ? stalls : program;
+    await run(variant, "--node-count 1 --rate 10 --time-limit 4", recorder, built);
     expect(listStalledLines(recorder, PROGRAM)).toEqual(expected);
   });
 
@@ -201,7 +201,12 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   }, async () => {
     const config = { directory: PROGRAM, notify: expect.unreachable };
     const recorder = new Recorder();
-    const { events } = await run("", BUSY, recorder, await buildGoGuest(join(PROGRAM, "owner"), [], config));
+    const { events } = await run(
+      "",
+      BUSY,
+      recorder,
+      await buildInstrumented(join(PROGRAM, "owner"), [], config),
+    );
     expect(listMisplacedReplies(recorder, events)).toEqual([]);
   });
 

@@ -7,11 +7,11 @@ import { NeedsRealTime } from "@gossip-glomers/engine/data";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { withProject } from "../src/go/build/build.ts";
 import { explainBuildFailure } from "../src/go/build/build-failure.ts";
+import { buildInstrumented } from "../src/go/build/build-instrumented.ts";
 import { writeOverlay } from "../src/go/build/overlay.ts";
 import { patchStandardLibrary } from "../src/go/build/standard-library.ts";
 import { findToolchain } from "../src/go/build/toolchain.ts";
-import { buildGoGuest, type LoadableProgram } from "../src/loadable-program.ts";
-import { loadProgram } from "../src/worker/load-program.ts";
+import { loadProgram, type Program } from "../src/go/worker.ts";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "./toolchains/go.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
@@ -56,17 +56,17 @@ test.skipIf(!hasGo)(
 );
 
 /** Runs a variant of an echo node under so much load that its handlers overtake each other. */
-async function runVariant(program: LoadableProgram, variant: string) {
+async function runVariant(program: Program, variant: string) {
   const flags = "-w echo --node-count 1 --concurrency 4 --rate 300 --time-limit 4 --preempt 10";
   const options = parseTestArguments(["--module", FIXTURES, ...flags.split(" ")]);
-  const loaded = await loadProgram({ ...program, args: [variant] });
+  const loaded = loadProgram({ ...program, args: [variant] });
   const { environment } = loaded.prepareRun(options)(() => {});
   const outcome = await runAndJudge({ options, seed: 1, environment });
   if (outcome.kind === "crashed") throw new Error(outcome.reason);
   return outcome;
 }
 
-async function listFindings(program: LoadableProgram, variant: string): Promise<string[]> {
+async function listFindings(program: Program, variant: string): Promise<string[]> {
   const { judged } = await runVariant(program, variant);
   return judged.findings.map(({ kind }) => kind);
 }
@@ -77,11 +77,11 @@ if (!hasJsonV2) process.stderr.write("JSON v2 needs Go 1.25 or newer, so its tes
 
 describe.skipIf(!hasJsonV2)("with JSON v2", () => {
   const directory = join(FIXTURES, "go-json-v2");
-  let program: LoadableProgram;
+  let program: Program;
 
   beforeAll(async () => {
     vi.stubEnv("GOEXPERIMENT", "jsonv2");
-    const build = buildGoGuest(directory, [], { directory, notify: expect.unreachable });
+    const build = buildInstrumented(directory, [], { directory, notify: expect.unreachable });
     program = await build.finally(() => vi.unstubAllEnvs());
   }, GO_BUILD_TIMEOUT_MS);
 
@@ -102,10 +102,10 @@ if (!hasIterators) process.stderr.write("Iterators need Go 1.23 or newer, so the
 
 describe.skipIf(!hasIterators)("with the packages maps and slices", () => {
   const directory = join(FIXTURES, "go-collections");
-  let program: LoadableProgram;
+  let program: Program;
 
   beforeAll(async () => {
-    program = await buildGoGuest(directory, [], { directory, notify: expect.unreachable });
+    program = await buildInstrumented(directory, [], { directory, notify: expect.unreachable });
   }, GO_BUILD_TIMEOUT_MS);
 
   test.each([

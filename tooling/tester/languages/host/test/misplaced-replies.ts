@@ -5,7 +5,10 @@ import type { Recorder } from "../src/record/recorder.ts";
  * For a node that sends one reply to each request, lists the executions that contain several replies, or the
  * reply to another message than their own.
  */
-export function listMisplacedReplies(recorder: Recorder, events: readonly TraceEvent[]): string[] {
+export function listMisplacedReplies(
+  recorder: Pick<Recorder, "select">,
+  events: readonly TraceEvent[],
+): string[] {
   const messages = new Map(events.filter((event) => event.kind === "send").map((sent) => [sent.id, sent]));
   const problems: string[] = [];
   for (const { message, lines } of recorder.select({ messages: new Set(messages.keys()), visits: [] })) {

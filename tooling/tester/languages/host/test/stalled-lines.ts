@@ -7,7 +7,7 @@ import type { Recorder } from "../src/record/recorder.ts";
  * Returns the source lines where n0 was stuck between 2 s and 3 s. Also includes a line if the reader thread
  * exited after it.
  */
-export function listStalledLines(recorder: Recorder, root: string): string[] {
+export function listStalledLines(recorder: Pick<Recorder, "select">, root: string): string[] {
   const wait = { node: "n0", from: 2e9, to: 3e9 };
   const executions = recorder.select({ messages: new Set(), visits: [], wait });
   const texts: string[] = [];

@@ -8,7 +8,6 @@
 
 import { join, relative, resolve, sep } from "node:path";
 import { OptionError, PART_IDS, PARTS, type Part } from "@gossip-glomers/engine";
-import { findMainModule } from "@gossip-glomers/host/node";
 import { listAncestors } from "@gossip-glomers/trace/file-system";
 import { isFile } from "@gossip-glomers/trace/store";
 import { getCliName } from "../../cli/cli-name.ts";
@@ -26,6 +25,7 @@ import {
   hasSeveralBins,
   isSolutionManifest,
 } from "../../program/find/package-manifest.ts";
+import { findMainModule } from "../../program/runtimes/javascript-runtimes.ts";
 
 /**
  * Returns the ids of the named parts, in `PARTS` order. Returns all ids if there are no names.

@@ -75,12 +75,4 @@ describe("--module", () => {
     expect(() => find(WORKSPACE, "shared")).toThrow("Must be a Cargo project with a binary");
     expect(() => find({ "echo.rs": "" }, "echo.rs")).toThrow("Must belong to a Cargo project");
   });
-
-  it("leaves a folder to its node in Go or JavaScript, but not to a package.json for tools", () => {
-    const isRust = (files: Files): boolean => isRustProgram(createProject({ ...SINGLE, ...files }));
-    expect(isRust({ "main.go": "" })).toBe(false);
-    expect(isRust({ "node.mjs": "" })).toBe(false);
-    expect(isRust({ "package.json": '{ "main": "start.js" }', "start.js": "" })).toBe(false);
-    expect(isRust({ "package.json": '{ "main": "index.js" }' })).toBe(true);
-  });
 });

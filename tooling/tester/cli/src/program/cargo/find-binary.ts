@@ -1,21 +1,15 @@
 /** Resolves a `--module` path (a folder, a `Cargo.toml` or a source file) to a Cargo binary. */
 import { basename, dirname, join } from "node:path";
 import { InvalidValue, shellQuote } from "@gossip-glomers/engine";
-import { isGoProgram } from "@gossip-glomers/host/node";
 import { isFolder, isRegularFile, listAncestors } from "@gossip-glomers/trace/file-system";
 import { displayPath } from "../../files.ts";
 import { isWithin, listEntries, listProjectFiles } from "../files/project-files.ts";
-import { hasJavaScriptNode } from "../find/package-manifest.ts";
 import { type CargoBinary, hasManifest, listBinaries, MANIFEST } from "./crate.ts";
 
-/**
- * Whether the path is a Rust source file, manifest or folder. A folder does not count if it also contains a
- * Go or JavaScript node.
- */
+/** Whether the path is a Rust source file, manifest or folder. */
 export function isRustProgram(path: string): boolean {
   if (!isFolder(path)) return path.endsWith(".rs") || basename(path) === MANIFEST;
-  const hasRust = hasManifest(path) || listEntries(path).some(({ name }) => name.endsWith(".rs"));
-  return hasRust && !isGoProgram(path) && !hasJavaScriptNode(path);
+  return hasManifest(path) || listEntries(path).some(({ name }) => name.endsWith(".rs"));
 }
 
 /**

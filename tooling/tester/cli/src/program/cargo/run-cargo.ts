@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { findRealTimeNeed, type RealTimeNeed, type Subject } from "@gossip-glomers/engine";
-import { createUnsupportedError, loadRustBuild, type RustBuild } from "@gossip-glomers/host/node";
+import { createUnsupportedError, type RustBuild } from "@gossip-glomers/host/node";
 import { isWithin } from "../files/project-files.ts";
 import { type Build, formatBuild } from "../find/discovery/candidate.ts";
 import type { BuildControls } from "../run-build.ts";
@@ -93,7 +93,7 @@ function dependsOnItsPlace({ sourcePaths }: RustBuild): boolean {
  * otherwise null.
  */
 export async function findToolchainNeed({ folder }: CargoBinary): Promise<RealTimeNeed | null> {
-  const { findToolchain } = await loadRustBuild();
+  const { findToolchain } = await import("@gossip-glomers/host/rust/build/build");
   try {
     await findToolchain(folder);
     return null;

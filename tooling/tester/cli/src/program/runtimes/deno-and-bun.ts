@@ -2,7 +2,7 @@
 import { delimiter, dirname, join, relative, resolve } from "node:path";
 import util from "node:util";
 import { OptionError, type Subject, splitShellWords } from "@gossip-glomers/engine";
-import { identifyOtherRuntime, type OtherRuntime, readJavaScriptFiles } from "@gossip-glomers/host/node";
+import { identifyOtherRuntime, type OtherRuntime } from "@gossip-glomers/host/node";
 import { hasExecuteBit, listAncestors, readHead } from "@gossip-glomers/trace/file-system";
 import { displayPath } from "../../files.ts";
 import { findOnPath } from "../command-line.ts";
@@ -40,12 +40,12 @@ const ENV_FILES = [".env", ".env.development", ".env.local"];
 
 /** Returns null for a Node.js program. */
 export async function findIntendedRuntime(path: string): Promise<OtherRuntime | null> {
-  return identifyOtherRuntime(await readJavaScriptFiles(path), listAncestors(dirname(path)));
+  return identifyOtherRuntime(await readOwnFiles(path), listAncestors(dirname(path)));
 }
 
 /** Like `findIntendedRuntime`, but also returns null if the runtime is optional and not installed. */
 export async function findOtherRuntime(path: string, directory: string): Promise<OtherRuntime | null> {
-  const texts = await readJavaScriptFiles(path);
+  const texts = await readOwnFiles(path);
   const runtime = identifyOtherRuntime(texts, listAncestors(dirname(path)));
   if (runtime === null || !(runtime.isRequired || isInstalled(runtime, directory))) return null;
   // Give the simulated node every environment variable that its code mentions. Without them, a correct node
@@ -111,13 +111,13 @@ export function listAliases(subject: Subject, directory: string): readonly Subje
 
 /** Returns null if the runtime is not installed. */
 export function planOtherConfirmation(
-  guest: LocatedModule,
+  located: LocatedModule,
   runtime: OtherRuntime,
   directory: string,
 ): Confirmation | null {
   const file = findExecutable(runtime, directory);
   if (file === null) return null;
-  const { path, subject } = guest;
+  const { path, subject } = located;
   const { args, env = {} } = subject;
   const denoFlags = DENO_SHEBANG.exec(readHead(path, SHEBANG_BYTES))?.[1];
   const readOnlyFlags = READ_ONLY_FLAGS[runtime.name];
@@ -130,7 +130,7 @@ export function planOtherConfirmation(
     command = { file, args: ["run", ...ownFlags, ...readOnlyFlags, path, ...args] };
   }
   return {
-    subject: planOtherProcess(guest, runtime, directory),
+    subject: planOtherProcess(located, runtime, directory),
     executable: { ...command, env: runtime.name === "Bun" ? addPackageFolders(env, directory) : env },
     // Use a copy of the project as the working directory, because Bun reads its settings there. The code
     // still runs from its original location, next to its packages.
@@ -174,4 +174,10 @@ function isInstalled(runtime: OtherRuntime, directory: string): boolean {
  */
 function startsItself(path: string): boolean {
   return readHead(path, 2) === "#!" && hasExecuteBit(path);
+}
+
+/** Returns the contents of a program's own files, even if it does not build. */
+async function readOwnFiles(entry: string): Promise<readonly string[]> {
+  const { readAuthorsFiles } = await import("@gossip-glomers/host/javascript/build/authors-files");
+  return readAuthorsFiles(entry);
 }

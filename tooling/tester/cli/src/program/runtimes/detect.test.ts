@@ -15,6 +15,12 @@ describe("detectLanguage", () => {
     ["a crate", CRATE, RUST],
     ["a crate beside Go files", { ...CRATE, "main.go": "" }, GO],
     ["a crate beside a JavaScript node", { ...CRATE, "node.mjs": "" }, JAVASCRIPT],
+    [
+      "a crate beside a package with a main file",
+      { ...CRATE, "package.json": '{ "main": "a.js" }', "a.js": "" },
+      JAVASCRIPT,
+    ],
+    ["a crate beside a package.json for tools", { ...CRATE, "package.json": '{ "main": "index.js" }' }, RUST],
     ["a Go module whose packages are below it", { "go.mod": "" }, GO],
     ["a package.json beside a go.mod", { "go.mod": "", "package.json": "{}" }, JAVASCRIPT],
   ])("picks one language for a folder with %s", (_, files, language) => {
@@ -43,7 +49,7 @@ describe("detectRuntime", () => {
 describe("toProcess", () => {
   const createProcess = (file: string) => ({ kind: "module", file, args: [] }) as const;
 
-  it("names a guest in Python or Rust as --bin does, so that both clocks share its passes", () => {
+  it("names a program in Python or Rust as --bin does, so that both clocks share its passes", () => {
     const root = createProject({ ...CRATE, "echo.py": "" });
     expect(toProcess(createProcess("echo.py"), root)).toMatchObject({ kind: "bin", file: "python3 echo.py" });
     expect(toProcess(createProcess("src/main.rs"), root)).toMatchObject({
@@ -52,8 +58,8 @@ describe("toProcess", () => {
     });
   });
 
-  it("leaves a guest alone whose build has yet to write its file", () => {
-    const guest = createProcess("dist/node.js");
-    expect(toProcess(guest, createProject({}))).toBe(guest);
+  it("leaves a program alone whose build has yet to write its file", () => {
+    const subject = createProcess("dist/node.js");
+    expect(toProcess(subject, createProject({}))).toBe(subject);
   });
 });

@@ -1,17 +1,18 @@
-/** All language detection for guests goes through this module. */
+/** Lists the languages that run in virtual time, and detects which one a program is in. */
 import { resolve } from "node:path";
-import type { Subject } from "@gossip-glomers/engine";
-import { isGoProgram, isJavaScriptProgram, isPythonProgram } from "@gossip-glomers/host/node";
-import { statIfPresent } from "@gossip-glomers/trace/file-system";
-import { isRustProgram } from "../cargo/find-binary.ts";
+import { InvalidValue, type Subject } from "@gossip-glomers/engine";
+import { isFolder } from "@gossip-glomers/trace/file-system";
+import { hasJavaScriptNode } from "../find/package-manifest.ts";
 import { GO } from "./go.ts";
-import { JAVASCRIPT } from "./javascript.ts";
+import { isServerModule, JAVASCRIPT, SERVER } from "./javascript-runtimes.ts";
 import { PYTHON } from "./python.ts";
 import type { Language, Runtime } from "./runtime.ts";
 import { RUST } from "./rust.ts";
-import { SERVER } from "./server.ts";
 
-export const LANGUAGES: readonly Language[] = [PYTHON, RUST, GO, JAVASCRIPT];
+/** Every language except JavaScript, which is the default. The first one that recognises a path gets it. */
+const RUNTIMES: readonly Runtime[] = [PYTHON, GO, RUST];
+
+export const LANGUAGES: readonly Language[] = [...RUNTIMES, JAVASCRIPT];
 
 /**
  * Detects the language from file names and shebangs. Defaults to JavaScript.
@@ -29,14 +30,18 @@ export function detectLanguage(path: string): Language {
  * @throws {InvalidValue} if it is in none of the languages, or is JavaScript with a syntax error
  */
 export async function detectRuntime(entry: string): Promise<Runtime> {
-  return detectByPath(entry) ?? ((await isJavaScriptProgram(entry)) ? JAVASCRIPT : SERVER);
+  const runtime = detectByPath(entry);
+  if (runtime !== null) return runtime;
+  if (JAVASCRIPT.isProgram(entry)) return (await isServerModule(entry)) ? SERVER : JAVASCRIPT;
+  throw new InvalidValue(
+    "Must be source code in Go, JavaScript, TypeScript, Python or Rust. Any other program runs in real time, with --bin",
+  );
 }
 
 function detectByPath(path: string): Runtime | null {
-  const stats = statIfPresent(path);
-  if (isRustProgram(path)) return RUST;
-  if (stats !== undefined && isGoProgram(path)) return GO;
-  return stats?.isDirectory() !== true && isPythonProgram(path) ? PYTHON : null;
+  const runtime = RUNTIMES.find((each) => each.isProgram(path)) ?? null;
+  // A folder with both a crate and a JavaScript node belongs to the node.
+  return runtime === RUST && isFolder(path) && hasJavaScriptNode(path) ? null : runtime;
 }
 
 /** Returns null for `--bin`, whose language does not matter. */
@@ -48,8 +53,8 @@ export function findLanguage(
 }
 
 /**
- * Converts a Python or Rust guest to the equivalent `--bin` subject, without building it. Returns other
- * subjects unchanged.
+ * Converts a Python or Rust `--module` to the equivalent `--bin` subject, without building it. Returns
+ * other subjects unchanged.
  */
 export function toProcess(subject: Subject, directory: string): Subject {
   return findLanguage(subject, directory)?.process?.plan(subject, directory) ?? subject;

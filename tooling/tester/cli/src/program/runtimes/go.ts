@@ -4,14 +4,13 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "n
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { InvalidValue, type Subject, shellQuote } from "@gossip-glomers/engine";
 import {
-  BUDGETS,
-  buildGoGuest,
   buildNativeProgram,
   findFolderWith,
   findGoPackage,
-  type LoadableProgram,
+  isGoProgram,
+  type LoadableGoProgram,
 } from "@gossip-glomers/host/node";
-import { readHead } from "@gossip-glomers/trace/file-system";
+import { readHead, statIfPresent } from "@gossip-glomers/trace/file-system";
 import { displayPath } from "../../files.ts";
 import { locateBuildCache } from "../build-cache.ts";
 import { isCommandLine } from "../command-line.ts";
@@ -26,18 +25,19 @@ const SLOW_BUILD_MS = 5_000;
 const HEADER_BYTES = 32_768;
 const BUILD_ID = /Go build ID: |Go\0\0[\w-]{20}\//;
 
-export const GO: Runtime = {
+export const GO: Runtime<LoadableGoProgram> = {
   compilation: "slow",
   keepsWorker: true,
   isPackage: true,
   failsPartsOfBrokenTemplate: false,
   offersSweep: true,
-  budget: BUDGETS.go,
+  budget: { messages: 400_000, megabytes: 40 },
   isPreemptible: true,
   detectsRaces: true,
   notesUnfinishedHandlers: false,
   mayHideRealIo: false,
   mayShareState: false,
+  isProgram: (path) => statIfPresent(path) !== undefined && isGoProgram(path),
   build,
   buildProcess,
   hasProcessRun: true,
@@ -52,13 +52,14 @@ export const GO: Runtime = {
 async function build(
   { subject, path, signal }: LocatedModule,
   options: BuildOptions,
-): Promise<LoadableProgram> {
+): Promise<LoadableGoProgram> {
   const timer = setTimeout(() => {
     if (process.stderr.isTTY)
       options.notify("still building; the first build also compiles Go's standard library");
   }, SLOW_BUILD_MS);
   try {
-    return await buildGoGuest(path, subject.args, options, signal);
+    const { buildInstrumented } = await import("@gossip-glomers/host/go/build/build-instrumented");
+    return await buildInstrumented(path, subject.args, options, signal);
   } finally {
     clearTimeout(timer);
   }
@@ -78,11 +79,11 @@ async function buildProcess({ subject, path, signal }: LocatedModule, directory:
 }
 
 async function planConfirmation(
-  guest: LocatedModule,
-  _: LoadableProgram,
+  located: LocatedModule,
+  _: LoadableGoProgram,
   directory: string,
 ): Promise<Confirmation> {
-  const subject = await buildProcess(guest, directory);
+  const subject = await buildProcess(located, directory);
   const { file, args, env = {} } = subject;
   return { subject, executable: { file, args, env } };
 }

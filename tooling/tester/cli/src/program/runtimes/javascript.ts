@@ -4,17 +4,11 @@
  */
 
 import { existsSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { extname, join, resolve } from "node:path";
 import { runInThisContext } from "node:vm";
 import { InvalidValue, type Subject } from "@gossip-glomers/engine";
-import {
-  BUDGETS,
-  buildJavaScriptGuest,
-  findMainModule,
-  isJavaScriptProgram,
-  type JavaScriptProgram,
-  mayBeJavaScript,
-} from "@gossip-glomers/host/node";
+import type { MainModule } from "@gossip-glomers/host/javascript/build/node-resolver";
+import type { JavaScriptProgram, ServerProgram } from "@gossip-glomers/host/node";
 import { hasExecuteBit, readHead } from "@gossip-glomers/trace/file-system";
 import { displayPath } from "../../files.ts";
 import { detectNodeVersion, stripsTypes } from "../../new/node-version.ts";
@@ -36,6 +30,7 @@ import type {
   BuildOptions,
   Confirmation,
   Language,
+  LoadInThisThread,
   LocatedModule,
   ProcessFailure,
   Runtime,
@@ -59,6 +54,9 @@ const SYNTAX_ERROR = /^SyntaxError: (?!.*JSON)/m;
 
 const TYPESCRIPT = /\.[cm]?ts$/;
 
+/** How many leading bytes to read to find a file's shebang, or to recognise a binary. */
+const HEAD_BYTES = 200;
+
 export const JAVASCRIPT_LANGUAGE: Language = {
   compilation: "quick",
   keepsWorker: false,
@@ -66,6 +64,7 @@ export const JAVASCRIPT_LANGUAGE: Language = {
   failsPartsOfBrokenTemplate: false,
   offersSweep: false,
   hasConsole: true,
+  isProgram: mayBeJavaScript,
   findEntry,
   findSource,
   suggestProcess,
@@ -73,7 +72,7 @@ export const JAVASCRIPT_LANGUAGE: Language = {
 
 export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   ...JAVASCRIPT_LANGUAGE,
-  budget: BUDGETS.javascript,
+  budget: { messages: 800_000, megabytes: 160 },
   isPreemptible: false,
   detectsRaces: false,
   notesUnfinishedHandlers: true,
@@ -90,8 +89,37 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   // records source lines.
   chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
   // Jest runs us in a context with its own `process` and `Error`, where we cannot handle the nodes' errors.
-  mayRunInThisThread: ({ mayBlock }) => !mayBlock && runInThisContext("globalThis") === globalThis,
+  getThreadLoader: (program) =>
+    !program.mayBlock && runInThisContext("globalThis") === globalThis ? createThreadLoader(program) : null,
 };
+
+/**
+ * Checks the extension, and then the shebang. A text file with neither counts as JavaScript, because Node can
+ * import it.
+ */
+function mayBeJavaScript(path: string): boolean {
+  if (/\.[cm]?[jt]sx?$/.test(path)) return true;
+  const head = readHead(path, HEAD_BYTES);
+  if (head.startsWith("#!")) return /^.*\b(node|tsx|deno|bun)\b/.test(head);
+  return extname(path) === "" && !head.includes("\0");
+}
+
+/**
+ * Whether a JavaScript file exports a server, as opposed to being a plain program.
+ *
+ * @throws {InvalidValue} if it has a syntax error
+ */
+export async function isServerModule(path: string): Promise<boolean> {
+  const { exportsServer } = await import("@gossip-glomers/host/javascript/build/exports-server");
+  return exportsServer(path);
+}
+
+export function createThreadLoader(program: JavaScriptProgram | ServerProgram): LoadInThisThread {
+  return async (dataDirectory) => {
+    const { loadProgram } = await import("@gossip-glomers/host/server/worker");
+    return loadProgram(program, dataDirectory);
+  };
+}
 
 /** Resolves a folder to its package's main module, its bin, or the node from `glomers new`, in that order. */
 async function findEntry(path: string): Promise<string> {
@@ -111,17 +139,25 @@ async function findEntry(path: string): Promise<string> {
   throw new InvalidValue(`Must be a built package: ${main.path} does not exist`);
 }
 
-async function build({ subject, path }: LocatedModule, options: BuildOptions): Promise<JavaScriptProgram> {
-  return buildJavaScriptGuest(path, subject.args, options, await findOtherRuntime(path, options.directory));
+/** Returns the file that an import of the package in this folder would load, or null if `exports` has none. */
+export async function findMainModule(folder: string): Promise<MainModule | null> {
+  const { resolveMainModule } = await import("@gossip-glomers/host/javascript/build/node-resolver");
+  return resolveMainModule(folder);
 }
 
-async function buildProcess(guest: LocatedModule, directory: string): Promise<Subject> {
-  const { subject, path } = guest;
+async function build({ subject, path }: LocatedModule, options: BuildOptions): Promise<JavaScriptProgram> {
+  const otherRuntime = await findOtherRuntime(path, options.directory);
+  const { buildJavaScriptProgram } = await import("@gossip-glomers/host/javascript/build/build");
+  return buildJavaScriptProgram(path, subject.args, options, otherRuntime, options.env);
+}
+
+async function buildProcess(located: LocatedModule, directory: string): Promise<Subject> {
+  const { subject, path } = located;
   const otherRuntime = await findProcessRuntime(path, directory);
-  if (otherRuntime !== null) return planOtherProcess(guest, otherRuntime, directory);
+  if (otherRuntime !== null) return planOtherProcess(located, otherRuntime, directory);
   // Execute the file directly if possible, because its shebang may pass required flags to Node.
   const startsItself = !TYPESCRIPT.test(path) && hasShebang(path) && hasExecuteBit(path);
-  if (!startsItself) return startWithRunningNode(guest, directory);
+  if (!startsItself) return startWithRunningNode(located, directory);
   return { ...subject, kind: "bin", file: toOperand(displayPath(path, directory)) };
 }
 
@@ -131,15 +167,15 @@ function startWithRunningNode({ subject, path }: LocatedModule, directory: strin
 }
 
 async function planConfirmation(
-  guest: LocatedModule,
+  located: LocatedModule,
   program: JavaScriptProgram,
   directory: string,
 ): Promise<Confirmation | null> {
-  const { path } = guest;
+  const { path } = located;
   const otherRuntime = await findIntendedRuntime(path);
-  if (otherRuntime !== null) return planOtherConfirmation(guest, otherRuntime, directory);
+  if (otherRuntime !== null) return planOtherConfirmation(located, otherRuntime, directory);
   if (hasShebang(path) && !PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES))) return null;
-  const subject = startWithRunningNode(guest, directory);
+  const subject = startWithRunningNode(located, directory);
   const hasLauncher = TYPESCRIPT.test(path);
   const { args, env = {} } = subject;
   return {
@@ -149,29 +185,29 @@ async function planConfirmation(
       args: [...(hasLauncher ? [LAUNCHER] : []), path, ...args],
       env,
     },
-    mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher }, guest, program, directory),
+    mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher }, located, program, directory),
   };
 }
 
 export function mayBeOurFault(
   { hasStarted, errors, hasLauncher }: ProcessFailure & { readonly hasLauncher: boolean },
-  guest: LocatedModule,
+  located: LocatedModule,
   program: Pick<JavaScriptProgram, "modules">,
   directory: string,
 ): boolean {
   if (VERSION_ERROR.test(errors)) return true;
-  if (UNBUNDLED_ERROR.test(errors) && mayBeTransformed(guest, program, directory)) return true;
+  if (UNBUNDLED_ERROR.test(errors) && mayBeTransformed(located, program, directory)) return true;
   return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(errors));
 }
 
 /** Whether a bundler or loader may transform the sources before Node runs them. */
 function mayBeTransformed(
-  guest: LocatedModule,
+  located: LocatedModule,
   program: Pick<JavaScriptProgram, "modules">,
   directory: string,
 ): boolean {
-  if (hasTypeScript(program) || guest.subject.build !== undefined || hasLoader(guest)) return true;
-  return mayHaveBuildTool(guest.path, directory);
+  if (hasTypeScript(program) || located.subject.build !== undefined || hasLoader(located)) return true;
+  return mayHaveBuildTool(located.path, directory);
 }
 
 function suggestProcess({ subject, path }: LocatedModule, directory: string) {
@@ -185,7 +221,7 @@ async function findSource(bin: Subject, directory: string): Promise<string | nul
   if (isCommandLine(bin, directory)) return null;
   const program = resolve(directory, bin.file);
   if (!mayBeJavaScript(program)) return null;
-  return (await isJavaScriptProgram(program)) ? program : null;
+  return (await isServerModule(program)) ? null : program;
 }
 
 function hasShebang(path: string): boolean {

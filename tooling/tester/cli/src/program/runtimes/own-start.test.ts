@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { buildJavaScriptGuest } from "@gossip-glomers/host/node";
+import { buildJavaScriptProgram } from "@gossip-glomers/host/javascript/build/build";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { hasExecuteBit } from "@gossip-glomers/trace/file-system";
 import { describe, expect, it } from "vitest";
@@ -21,10 +21,12 @@ const tsconfig = (compilerOptions: object): Files => ({
 async function findProblem(main: string, files: Files) {
   const directory = createProject({ "main.ts": main, "lib.ts": LIBRARY, ...manifest({}), ...files });
   const path = join(directory, "main.ts");
-  const program = await buildJavaScriptGuest(path, [], { directory, notify() {} }, null);
-  const guest = { subject: { kind: "module", file: "main.ts", args: [] }, path } as const;
+  const program = await buildJavaScriptProgram(path, [], { directory }, null);
+  const located = { subject: { kind: "module", file: "main.ts", args: [] }, path } as const;
   const { signal } = new AbortController();
-  const problem = await findStartProblem(guest, program, directory, (file) => tryStart(file, ["n0"], signal));
+  const problem = await findStartProblem(located, program, directory, (file) =>
+    tryStart(file, ["n0"], signal),
+  );
   return { problem, startsItself: hasExecuteBit(path) };
 }
 

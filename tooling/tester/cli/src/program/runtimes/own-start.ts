@@ -19,13 +19,14 @@ export const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
 const LOADER_FLAG = /(^|\s)(-r|--(import|require|(experimental-)?loader))\b/;
 
 export async function findStartProblem(
-  guest: LocatedModule,
+  located: LocatedModule,
   program: JavaScriptProgram,
   directory: string,
   tryStart: TryStart,
 ): Promise<StartProblem | null> {
-  const { path, subject } = guest;
-  if (!hasTypeScript(program) || hasLoader(guest) || (await findIntendedRuntime(path)) !== null) return null;
+  const { path, subject } = located;
+  if (!hasTypeScript(program) || hasLoader(located) || (await findIntendedRuntime(path)) !== null)
+    return null;
   const specifiers = program.modules.flatMap(({ imports, requires }) => [
     ...imports.keys(),
     ...requires.keys(),

@@ -3,14 +3,8 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, relative, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
-import {
-  BUDGETS,
-  buildPythonGuest,
-  isPythonProgram,
-  loadPythonSelfTest,
-  type PythonProgram,
-  planPythonStart,
-} from "@gossip-glomers/host/node";
+import { isPythonProgram, type PythonProgram, planPythonStart } from "@gossip-glomers/host/node";
+import { isFolder } from "@gossip-glomers/trace/file-system";
 import { isCommandLine, listNamedFiles } from "../command-line.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
 import type { BuildOptions, Confirmation, LocatedModule, Runtime } from "./runtime.ts";
@@ -27,14 +21,16 @@ export const PYTHON: Runtime<PythonProgram> = {
   isPackage: false,
   failsPartsOfBrokenTemplate: true,
   offersSweep: false,
-  budget: BUDGETS.python,
+  // Each step is a process switch, so 1 ms sleeps are costly even without traffic.
+  budget: { messages: 120_000, megabytes: 100, timersPerSecond: 13_000 },
   isPreemptible: true,
   detectsRaces: false,
   notesUnfinishedHandlers: true,
   mayHideRealIo: false,
   mayShareState: false,
+  isProgram: (path) => !isFolder(path) && isPythonProgram(path),
   build,
-  buildProcess: async (guest, directory) => planProcess(guest, directory),
+  buildProcess: async (located, directory) => planProcess(located, directory),
   hasProcessRun: true,
   planConfirmation,
   findSource,
@@ -64,7 +60,7 @@ function planProcess({ subject, path }: LocatedModule, directory: string): Subje
  * folder.
  */
 async function planConfirmation(
-  guest: LocatedModule,
+  located: LocatedModule,
   program: PythonProgram,
   directory: string,
 ): Promise<Confirmation> {
@@ -77,7 +73,7 @@ async function planConfirmation(
     PYTHONDONTWRITEBYTECODE: "1",
   };
   return {
-    subject: planProcess(guest, directory),
+    subject: planProcess(located, directory),
     executable: {
       file: interpreter,
       args: [...entryArgs, ...args],
@@ -102,10 +98,12 @@ function findUserBase(version: string, { HOME = homedir() }: PythonProgram["envi
 }
 
 async function build({ subject, path }: LocatedModule, options: BuildOptions): Promise<PythonProgram> {
-  const program = await buildPythonGuest(path, subject.args, options);
-  const { assertRunnerWorks } = await loadPythonSelfTest();
+  const { buildPythonProgram } = await import("@gossip-glomers/host/python/build/build");
+  const program = await buildPythonProgram(path, subject.args, options);
+  const { assertRunnerWorks } = await import("@gossip-glomers/host/python/build/self-test");
   await assertRunnerWorks(program, options.runSelfTest);
-  return program;
+  // The build misses imports that use `sys.path` or a computed name.
+  return { ...program, lateRoot: { folder: program.root, directory: program.directory } };
 }
 
 /**

@@ -1,11 +1,29 @@
 /**
- * The interfaces for language-specific behaviour. Each kind of guest has one `Runtime` in this folder, which
- * `detect.ts` selects. All paths are absolute, and `directory` is the working directory.
+ * The interface that a language implements, so that its unmodified programs run in virtual time. (Real time
+ * needs none: it only starts a command.) A language is a package in `languages/` that imports `host` and the
+ * core, but no other language. It has two entry files, one for each thread:
+ *
+ * 1. `runtime.ts` exports a `Runtime`, for the main thread. It recognises a program, builds it for either
+ *    clock, and declares what the language supports. Every command loads this file, so it imports its
+ *    builders lazily. `build` returns a `LoadableProgram` (`loadable-program.ts`), which is plain data.
+ * 2. `worker.ts` exports that data's type as `Program`, and a function `loadProgram` that turns it into a
+ *    `LoadedProgram` (`loaded-program.ts`) in a worker thread. Most of the work is a `SimulatedProcess`: a
+ *    node that gets its time, randomness and I/O from the simulator. `process/` implements one for languages
+ *    that run as real processes.
+ *
+ * Register the first in `programs/src/detect-language.ts`, and the second in `runner/src/load-program.ts`.
+ * Nothing in `host` changes. If the language reads files at run time, the CLI's `scripts/copy-assets.ts` must
+ * copy them. Rust's two entry files are short examples.
+ *
+ * A program must get the same verdict on both clocks. So if it needs something that virtual time lacks, call
+ * `reportUnsupported` or `abortUnsupported` of the `SimulatedSystem`, and the run moves to real time.
+ *
+ * In these interfaces, all paths are absolute, and `directory` is the working directory.
  */
 import type { RealTimeNeed, SimulationBudget, Subject } from "@gossip-glomers/engine";
 import type {
   LoadableProgram,
-  ModuleBuildOptions,
+  LoadedProgram,
   RunSelfTest,
   SimulationWorker,
   WorkerOptions,
@@ -21,8 +39,8 @@ import type { BuildControls } from "../run-build.ts";
  */
 export interface Language {
   /**
-   * How a guest is built. We show a notice during `slow` and `project` builds. A `project` build may modify
-   * input files such as a lockfile, so we also treat it as the program's build command.
+   * How a program is built. We show a notice during `slow` and `project` builds. A `project` build may
+   * modify input files such as a lockfile, so we also treat it as the program's build command.
    */
   readonly compilation: "quick" | "slow" | "project";
   /**
@@ -42,6 +60,8 @@ export interface Language {
   /** Whether users expect a node's console output in the terminal. Reports then say where to find it. */
   readonly hasConsole?: true;
 
+  /** Whether a `--module` path looks like this language, by its name, its shebang or a folder's files. */
+  isProgram(path: string): boolean;
   /**
    * Resolves a path to an entry file or package. Defaults to the path itself.
    *
@@ -55,20 +75,17 @@ export interface Language {
    * virtual time.
    */
   findSource(bin: Subject, directory: string): Promise<string | null>;
-  /**
-   * Suggests options for testing the guest in real time. Returns null if we cannot tell how to build the
-   * guest.
-   */
-  suggestProcess(guest: LocatedModule, directory: string): Omit<ProgramOptions, "kind"> | null;
-  /** Resolves to true if this machine cannot run the guest in virtual time. Does not build the guest. */
+  /** Suggests options for testing the program in real time. Returns null if we cannot tell how to build it. */
+  suggestProcess(located: LocatedModule, directory: string): Omit<ProgramOptions, "kind"> | null;
+  /** Resolves to true if this machine cannot run the program in virtual time. Does not build it. */
   isUnsupported?(path: string, directory: string): Promise<boolean>;
-  /** Present if a guest is a real process, which reads the real disk. */
+  /** Present if each node is a real process, which reads the real disk. */
   readonly process?: RealProcess;
 }
 
 /**
- * Methods for guests that run as real processes. Such a program has the same input files under `--module` and
- * `--bin`, and a pass in either mode counts for both.
+ * Methods for programs that run as real processes. Such a program has the same input files under `--module`
+ * and `--bin`, and a pass in either mode counts for both.
  */
 export interface RealProcess {
   /**
@@ -90,7 +107,11 @@ export interface RealProcess {
 }
 
 export interface Runtime<Built extends LoadableProgram = LoadableProgram> extends Language {
-  /** The traffic above which a run is faster in real time. */
+  /**
+   * The traffic above which a run is faster in real time: what we can simulate in the 30 s that an official
+   * test takes. `cli/bench/budgets.ts` measures it, with an error of up to about a third. Keep the size below
+   * a run's output limit of 256 MB.
+   */
   readonly budget: SimulationBudget;
   /** Whether the runtime has goroutines or threads that `--preempt` can pause. */
   readonly isPreemptible: boolean;
@@ -110,7 +131,7 @@ export interface Runtime<Built extends LoadableProgram = LoadableProgram> extend
   readonly hasProcessRun?: boolean;
   /** Whether the nodes can reach each other's memory. */
   readonly mayShareState: boolean;
-  /** Whether the guest is a module that exports `server`. */
+  /** Whether the program is a module that exports `server`. */
   readonly isServer?: boolean;
 
   /**
@@ -118,29 +139,29 @@ export interface Runtime<Built extends LoadableProgram = LoadableProgram> extend
    *
    * @throws {InvalidValue} with the reason and a remedy
    */
-  build(guest: LocatedModule, options: BuildOptions): Promise<Built>;
+  build(located: LocatedModule, options: BuildOptions): Promise<Built>;
   /**
    * Builds the program for real time. The result includes a `build` command, but only for the printed rerun
    * command. We do not build again.
    *
    * @throws {OptionError} if it does not compile for this machine
    */
-  buildProcess(guest: LocatedModule, directory: string): Promise<Subject>;
+  buildProcess(located: LocatedModule, directory: string): Promise<Subject>;
   /**
    * Plans the real process that confirms a pass. Required if `hasProcessRun` is set. Returns null if the program
    * needs a tool that we cannot rely on.
    *
    * @throws {OptionError} if the process cannot be started
    */
-  planConfirmation?(guest: LocatedModule, program: Built, directory: string): Promise<Confirmation | null>;
+  planConfirmation?(located: LocatedModule, program: Built, directory: string): Promise<Confirmation | null>;
   /** A program may start under glomers, yet fail to start with the user's own tools. Checks for that case. */
   findStartProblem?(
-    guest: LocatedModule,
+    located: LocatedModule,
     program: Built,
     directory: string,
     tryStart: TryStart,
   ): Promise<StartProblem | null>;
-  /** Returns the folder from which the guest is built. Defaults to the root of the guest's npm package. */
+  /** Returns the folder from which the program is built. Defaults to the root of its npm package. */
   findCodeRoot?(path: string): string;
   /**
    * Whether the program was written for a runtime (such as Deno) that we do not use in virtual time. Defaults
@@ -157,9 +178,14 @@ export interface Runtime<Built extends LoadableProgram = LoadableProgram> extend
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): SimulationWorker | null;
   /** Replaces the default loading step, for example to rebuild the program for another runtime. */
   load?(program: Built, loader: Loader): Promise<ResolvedModule>;
-  /** Whether the guest can leave its worker under a debugger, because some debuggers ignore workers. */
-  mayRunInThisThread?(program: Built): boolean;
+  /**
+   * Returns a function that loads the program without a worker, or null if it needs one. Used under a debugger,
+   * because some debuggers ignore workers.
+   */
+  getThreadLoader?(program: Built): LoadInThisThread | null;
 }
+
+export type LoadInThisThread = (dataDirectory?: string) => Promise<LoadedProgram>;
 
 /**
  * Selects when to record the source line that sent each message.
@@ -213,24 +239,32 @@ export type StartProblem =
   | { readonly kind: "refusal"; readonly file: string; readonly error: string }
   | { readonly kind: "alias"; readonly file: string; readonly specifier: string };
 
-export interface BuildOptions extends ModuleBuildOptions {
+export interface BuildOptions {
+  /** The user's working directory. Source locations are relative to it. */
+  readonly directory: string;
+  /** The variables of `--env`. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Shows the user a notice, which may quote their code. */
+  readonly notify: (text: string) => void;
+  /** Tells the user that a slow build is still running. */
+  readonly showProgress?: (text: string) => void;
   readonly controls: BuildControls;
   readonly runSelfTest: RunSelfTest<LoadableProgram>;
 }
 
-/** The ways to load a guest that has been built. */
+/** The ways to load a program that has been built. */
 export interface Loader {
-  readonly guest: LocatedModule;
+  readonly located: LocatedModule;
   readonly options: BuildOptions;
   readonly workerOptions: WorkerOptions;
   /** Loads the program as it was built. Call it at most once. */
   loadBuilt(): Promise<ResolvedModule>;
-  /** Builds the same guest for another runtime, and loads that. */
+  /** Builds the same program for another runtime, and loads that. */
   loadAs(runtime: Runtime): Promise<ResolvedModule>;
   warn(text: string): void;
 }
 
-/** A guest that is ready to run. */
+/** A program that is ready to run. */
 export interface ResolvedModule {
   readonly kind: "module";
   readonly pool: WorkerPool;
@@ -240,8 +274,8 @@ export interface ResolvedModule {
   /** The program next to a server module, if it may print other text than messages to stdout. */
   readonly printingProgram?: string;
   /**
-   * Loads a less faithful version of the guest, such as one whose nodes share their globals. Used when a run
-   * hits an unsupported feature and cannot move to real time. Returns null if there is no such version.
+   * Loads a less faithful version of the program, such as one whose nodes share their globals. Used when a
+   * run hits an unsupported feature and cannot move to real time. Returns null if there is no such version.
    */
   readonly loadFallback?: ((lack: RealTimeNeed) => Promise<ResolvedModule | null>) | undefined;
 }

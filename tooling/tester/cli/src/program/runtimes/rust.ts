@@ -1,12 +1,12 @@
 /**
- * The Rust runtime. A Cargo binary runs as a real process in both real and virtual time. `program/cargo`
+ * The Rust runtime. A Cargo binary runs as a real process in both real and virtual time. `cargo/`
  * plans its builds.
  */
 import { basename, dirname, resolve } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
-import { BUDGETS, loadRustBuild, type RustProgram } from "@gossip-glomers/host/node";
+import type { RustProgram } from "@gossip-glomers/host/node";
 import { displayPath } from "../../files.ts";
-import { findCargoBinary, listBinariesBelow, tryCargoBinary } from "../cargo/find-binary.ts";
+import { findCargoBinary, isRustProgram, listBinariesBelow, tryCargoBinary } from "../cargo/find-binary.ts";
 import { planProcessLaunch } from "../cargo/plan-build.ts";
 import { buildCargoProcess, buildForVirtualTime, findToolchainNeed } from "../cargo/run-cargo.ts";
 import { findLatestVersion } from "../cargo/target-folder.ts";
@@ -26,12 +26,15 @@ export const RUST: Runtime<RustProgram> = {
   isPackage: false,
   failsPartsOfBrokenTemplate: false,
   offersSweep: true,
-  budget: BUDGETS.rust,
+  // Each step is a process switch, so timers are costly even without traffic. Leave a margin for tokio
+  // programs, whose messages cross extra threads, and so cost more than in the benchmark.
+  budget: { messages: 80_000, megabytes: 60, timersPerSecond: 13_000 },
   isPreemptible: true,
   detectsRaces: false,
   notesUnfinishedHandlers: true,
   mayHideRealIo: false,
   mayShareState: false,
+  isProgram: isRustProgram,
   build,
   buildProcess,
   hasProcessRun: true,
@@ -53,7 +56,7 @@ export const RUST: Runtime<RustProgram> = {
 
 async function build({ subject, path }: LocatedModule, options: BuildOptions): Promise<RustProgram> {
   const binary = findCargoBinary(path, options.directory);
-  const { buildRustProgram } = await loadRustBuild();
+  const { buildRustProgram } = await import("@gossip-glomers/host/rust/build/build");
   return buildRustProgram(
     binary.folder,
     (hookFlags) => buildForVirtualTime(binary, hookFlags, options.controls),

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { buildServerGuest } from "@gossip-glomers/host/node";
+import { buildServerProgram } from "@gossip-glomers/host/server/build-server";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { expect, test } from "vitest";
 
@@ -16,6 +16,6 @@ test.each([
   "txn-rw-register",
   "unique-ids",
 ])("the nodes of the library's template %s share a realm, which is faster", async (name) => {
-  const { uses } = await buildServerGuest(join(directory, `${name}.ts`), [], { directory, notify() {} });
+  const { uses } = await buildServerProgram(join(directory, `${name}.ts`), [], { directory });
   expect(uses.revealing).toBeUndefined();
 });

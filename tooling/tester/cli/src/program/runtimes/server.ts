@@ -7,9 +7,6 @@ import { dirname } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { InvalidValue, type RealTimeNeed, type Subject } from "@gossip-glomers/engine";
 import {
-  BUDGETS,
-  buildIsolatedServerGuest,
-  buildServerGuest,
   type JavaScriptProgram,
   NeedsIsolation,
   type ServerProgram,
@@ -17,7 +14,7 @@ import {
 } from "@gossip-glomers/host/node";
 import { displayPath } from "../../files.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
-import { JAVASCRIPT, JAVASCRIPT_LANGUAGE, mayBeOurFault } from "./javascript.ts";
+import { createThreadLoader, JAVASCRIPT, JAVASCRIPT_LANGUAGE, mayBeOurFault } from "./javascript.ts";
 import type { Confirmation, Loader, LocatedModule, ResolvedModule, Runtime } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 import { findStrayOutput } from "./stray-output.ts";
@@ -29,13 +26,16 @@ const SHARING = "the nodes share their globals and packages, with real files in 
 const ONE_REALM: Runtime<ServerProgram> = {
   ...JAVASCRIPT_LANGUAGE,
   isServer: true,
-  budget: BUDGETS.server,
+  budget: { messages: 700_000, megabytes: 250 },
   isPreemptible: false,
   detectsRaces: false,
   notesUnfinishedHandlers: true,
   mayHideRealIo: true,
   mayShareState: true,
-  build: ({ subject, path }, options) => buildServerGuest(path, subject.args, options),
+  async build({ subject, path }, options) {
+    const { buildServerProgram } = await import("@gossip-glomers/host/server/build-server");
+    return buildServerProgram(path, subject.args, options);
+  },
   buildProcess,
   planConfirmation,
   findCodeRoot: dirname,
@@ -43,7 +43,7 @@ const ONE_REALM: Runtime<ServerProgram> = {
   // the run time.
   chooseSourceLines: () => "on repeat",
   takeIdleWorker: takeServerWorker,
-  mayRunInThisThread: () => true,
+  getThreadLoader: createThreadLoader,
 };
 
 export const SERVER: Runtime<ServerProgram> = { ...ONE_REALM, load };
@@ -55,9 +55,10 @@ const WITH_NODE_TIMERS: Runtime<ServerProgram> = { ...SERVER, hasProcessRun: tru
 const ISOLATED: Runtime<JavaScriptProgram> = {
   ...JAVASCRIPT,
   isServer: true,
-  build({ subject, path }, options) {
+  async build({ subject, path }, options) {
+    const { buildIsolatedServer } = await import("@gossip-glomers/host/server/build-isolated");
     const listArguments = (server: string) => [...listFlags(subject), "--virtual", server, ...subject.args];
-    return buildIsolatedServerGuest({ path, launcher: LAUNCHER, listArguments }, options);
+    return buildIsolatedServer({ path, launcher: LAUNCHER, listArguments }, options);
   },
   buildProcess,
   planConfirmation,
@@ -70,7 +71,10 @@ const ISOLATED: Runtime<JavaScriptProgram> = {
  */
 const ISOLATED_UNTIL_UNSUPPORTED: Runtime<JavaScriptProgram> = {
   ...ISOLATED,
-  build: async (guest, options) => ({ ...(await ISOLATED.build(guest, options)), stopsAtUnsupported: true }),
+  build: async (located, options) => ({
+    ...(await ISOLATED.build(located, options)),
+    stopsAtUnsupported: true,
+  }),
 };
 
 async function load(program: ServerProgram, loader: Loader): Promise<ResolvedModule> {
@@ -96,7 +100,7 @@ async function chooseRealm({ uses }: ServerProgram, loader: Loader): Promise<Res
     const shared = await loader.loadBuilt();
     return uses.timer === undefined ? shared : { ...shared, runtime: WITH_NODE_TIMERS };
   }
-  const { file } = loader.guest.subject;
+  const { file } = loader.located.subject;
   const runtime = uses.machine === undefined ? ISOLATED : ISOLATED_UNTIL_UNSUPPORTED;
   if (!isMainThread) return { ...(await loader.loadAs(runtime)), loadFallback: refuseFallback(loader) };
   const loaded = await loader.loadAs(runtime).catch(ignoreInvalid);
@@ -121,7 +125,7 @@ function createFallbackLoader(loader: Loader): NonNullable<ResolvedModule["loadF
   let loading: Promise<ResolvedModule | null> | undefined;
   async function loadShared(lack: RealTimeNeed): Promise<ResolvedModule> {
     const shared = await loader.loadAs(ONE_REALM);
-    const { file } = loader.guest.subject;
+    const { file } = loader.located.subject;
     loader.options.notify(`${lack.reason} So ${file} runs again with Node's real modules, and ${SHARING}.`);
     return { ...shared, realTimeNeed: lack };
   }
@@ -134,10 +138,10 @@ function createFallbackLoader(loader: Loader): NonNullable<ResolvedModule["loadF
 }
 
 /** Real modules need a scratch working directory, which a test runner's worker thread cannot enter. */
-function refuseFallback({ guest, options }: Loader): NonNullable<ResolvedModule["loadFallback"]> {
+function refuseFallback({ located, options }: Loader): NonNullable<ResolvedModule["loadFallback"]> {
   return async () => {
     options.notify(
-      `${guest.subject.file} needs Node's real modules, which simulate cannot offer in a worker thread. In Vitest, set pool to "forks".`,
+      `${located.subject.file} needs Node's real modules, which simulate cannot offer in a worker thread. In Vitest, set pool to "forks".`,
     );
     return null;
   };
@@ -158,15 +162,15 @@ async function buildProcess({ subject, path }: LocatedModule, directory: string)
 }
 
 async function planConfirmation(
-  guest: LocatedModule,
+  located: LocatedModule,
   program: JavaScriptProgram | ServerProgram,
   directory: string,
 ): Promise<Confirmation> {
-  const { subject, path } = guest;
+  const { subject, path } = located;
   const { args, env = {} } = subject;
   const isIsolated = program.language === "javascript";
   return {
-    subject: await buildProcess(guest, directory),
+    subject: await buildProcess(located, directory),
     executable: {
       file: process.execPath,
       args: [LAUNCHER, ...listFlags(subject), path, ...args],
@@ -175,6 +179,6 @@ async function planConfirmation(
     },
     // Only an isolated server can read files.
     ...(isIsolated && { copy: {} }),
-    mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher: true }, guest, program, directory),
+    mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher: true }, located, program, directory),
   };
 }

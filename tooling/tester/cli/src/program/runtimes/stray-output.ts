@@ -6,12 +6,7 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine";
-import {
-  buildJavaScriptGuest,
-  type JavaScriptProgram,
-  type ServerProgram,
-  WorkerPool,
-} from "@gossip-glomers/host/node";
+import { type JavaScriptProgram, type ServerProgram, WorkerPool } from "@gossip-glomers/host/node";
 import { displayPath } from "../../files.ts";
 import type { Loader } from "./runtime.ts";
 import { startTrial } from "./trial-start.ts";
@@ -37,7 +32,7 @@ interface StrayOutput {
 
 /** Returns null unless the `bin` program next to the server prints anything but messages to stdout. */
 export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): Promise<StrayOutput | null> {
-  const { path } = loader.guest;
+  const { path } = loader.located;
   const bin = join(dirname(path), `bin${extname(path)}`);
   if ((uses.printing ?? uses.package) === undefined || !existsSync(bin)) return null;
   const [firstImport = ""] = /^import\b.*/m.exec(readFileSync(bin, "utf8")) ?? [];
@@ -56,14 +51,17 @@ export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): 
   return { file: name, warning };
 }
 
-async function listStrayLines(bin: string, { guest, options, workerOptions }: Loader): Promise<string[]> {
-  const { args, env = {} } = guest.subject;
-  const built = await buildJavaScriptGuest(bin, args, options, null).catch((error: unknown) => {
-    // Ignore errors from building `bin`, because we are testing only the server module.
-    if (error instanceof InvalidValue) return null;
-    throw error;
-  });
-  if (built === null || !built.sources.has(realpathSync(guest.path))) return [];
+async function listStrayLines(bin: string, { located, options, workerOptions }: Loader): Promise<string[]> {
+  const { args, env = {} } = located.subject;
+  const { buildJavaScriptProgram } = await import("@gossip-glomers/host/javascript/build/build");
+  const built = await buildJavaScriptProgram(bin, args, options, null, options.env).catch(
+    (error: unknown) => {
+      // Ignore errors from building `bin`, because we are testing only the server module.
+      if (error instanceof InvalidValue) return null;
+      throw error;
+    },
+  );
+  if (built === null || !built.sources.has(realpathSync(located.path))) return [];
   const pool = await WorkerPool.create({ ...workerOptions, program: { ...addMarker(built), env } });
   try {
     const { faults } = await startTrial(pool);

@@ -1,4 +1,4 @@
-/** Runs one node briefly to check that a guest starts. Nothing is judged, so this works for any workload. */
+/** Runs one node briefly to check that a program starts. Nothing is judged, so any workload will do. */
 import { parseTestArguments, type RealTimeNeed } from "@gossip-glomers/engine";
 import type { WorkerPool } from "@gossip-glomers/host/node";
 import type { NodeFault, TraceEvent } from "@gossip-glomers/trace";

@@ -10,12 +10,6 @@ import type { ExceptionLog, Random, Scheduled, WallTime } from "@gossip-glomers/
 import type { Nanoseconds, NodeFault, Preemption, SourceLocation, TimerOrigin } from "@gossip-glomers/trace";
 import type { ProcessFiles } from "./process-files.ts";
 
-/**
- * The runtimes that support virtual time. A `server` is a JavaScript module that exports a `server` function,
- * and has no stdin or stdout.
- */
-export type RuntimeName = "go" | "javascript" | "python" | "rust" | "server";
-
 /** The simulated operating system. A node gets a new instance each time it starts. */
 export interface SimulatedSystem {
   /**

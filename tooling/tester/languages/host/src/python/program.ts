@@ -1,4 +1,5 @@
 import type { SourceFile } from "@gossip-glomers/trace";
+import type { LoadableProgram } from "../loadable-program.ts";
 
 /** `python PATH` or `python -m NAME`. */
 export type PythonEntry =
@@ -12,8 +13,8 @@ export interface CompiledFile {
   readonly code: Uint8Array;
 }
 
-/** A built program. It survives `structuredClone`. All paths are absolute. */
-export interface PythonProgram {
+/** A built program. All paths are absolute. */
+export interface PythonProgram extends LoadableProgram {
   readonly language: "python";
   /** The interpreter's `sys.executable`. This bypasses shims such as pyenv's, which slow down every start. */
   readonly interpreter: string;
@@ -24,8 +25,6 @@ export interface PythonProgram {
   readonly entry: PythonEntry;
   /** The arguments after the script or the module. */
   readonly args: readonly string[];
-  /** Extra environment variables for the program. */
-  readonly env?: Readonly<Record<string, string>>;
   /** The user's working directory. Source locations are relative to it. */
   readonly directory: string;
   /** The nodes' working directory, if it is not `directory`. */

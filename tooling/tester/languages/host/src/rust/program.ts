@@ -1,7 +1,8 @@
 import type { SourceFile } from "@gossip-glomers/trace";
+import type { LoadableProgram } from "../loadable-program.ts";
 
-/** A built program. It survives `structuredClone`. All paths are absolute. */
-export interface RustProgram {
+/** A built program. All paths are absolute. */
+export interface RustProgram extends LoadableProgram {
   readonly language: "rust";
   /** Linked dynamically against glibc, for x86-64. It must not change while the command runs. */
   readonly executable: string;
@@ -15,8 +16,6 @@ export interface RustProgram {
   /** The environment that the program would have as a process. */
   readonly environment: Readonly<Record<string, string>>;
   readonly args: readonly string[];
-  /** Extra environment variables for the program. */
-  readonly env?: Readonly<Record<string, string>>;
   /** The user's working directory. Source locations are relative to it. */
   readonly directory: string;
   /** The nodes' working directory, if it is not `directory`. */

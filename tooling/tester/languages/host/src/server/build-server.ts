@@ -69,7 +69,18 @@ export async function buildServerProgram(
   const sources = graph.readTexts(graph.files.filter(hasSource), directory);
   const root = { folder, directory, otherFiles: [...sources.keys()] };
   const uses = findUses(modules, packageImports.filter(isLibraryImport), graph);
-  return { language: "server", modules, packageImports, args, sources, root, uses };
+  const hasRealFiles = uses.revealing !== undefined;
+  return {
+    language: "server",
+    isServerModule: true,
+    hasRealFiles,
+    modules,
+    packageImports,
+    args,
+    sources,
+    root,
+    uses,
+  };
 }
 
 function findUses(

@@ -3,9 +3,9 @@
  */
 import { dirname, isAbsolute, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import { InvalidValue } from "@gossip-glomers/engine/data";
 import { parseStack, type SourceLocation } from "@gossip-glomers/trace";
 import { toUserPath } from "../files.ts";
+import { LoadError } from "../load-errors.ts";
 import { createErrorLocator } from "./error-locator.ts";
 import type { ServerProgram } from "./program.ts";
 
@@ -16,9 +16,6 @@ const LISTED_LINES = 4;
 const MAX_LINE_CHARS = 200;
 
 const FRAME_LINE = /^\s+at /;
-
-/** An error in the program's code, rather than in the command-line option that names it. */
-export class LoadError extends InvalidValue {}
 
 /** @param stack - the error's stack trace, or the thrown value as text if there is no stack trace */
 export function createLoadError(program: ServerProgram, error: unknown, stack: string): LoadError {

@@ -24,6 +24,7 @@ import { ScriptRecorder } from "../javascript/record/script-recorder.ts";
 import { compileModule, ModuleLoader, type Packages } from "../javascript/run/module-loader.ts";
 import type { CompiledModule } from "../javascript/run/program.ts";
 import { SourceLocator } from "../javascript/run/source-locator.ts";
+import { NeedsIsolation } from "../load-errors.ts";
 import type { Recorder } from "../record/recorder.ts";
 import { collectComputedImports } from "./computed-imports.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
@@ -31,11 +32,10 @@ import { noteNodeStart, selectDataDirectory } from "./data-directories.ts";
 import { createErrorLocator } from "./error-locator.ts";
 import { createLoadError } from "./load-error.ts";
 import { mapStacks } from "./map-stacks.ts";
-import { NeedsIsolation } from "./needs-isolation.ts";
 import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
 import { findOwnLibrary } from "./own-library.ts";
 import { importPackages } from "./packages.ts";
-import { hasRealModules, type ServerProgram } from "./program.ts";
+import type { ServerProgram } from "./program.ts";
 import { ignoreRealIoDuring } from "./real-io.ts";
 import { createSenderLocator } from "./sender-locator.ts";
 
@@ -91,7 +91,7 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
   const nodeClass = await importNodeClass(program);
   const createLocator = (node: Node) => createSenderLocator(node, program.root);
   const locateError = createErrorLocator(program.root);
-  const hasRealFiles = hasRealModules(program);
+  const { hasRealFiles } = program;
 
   return {
     createEnvironment: (onStep, omitsSourceLines) =>
@@ -246,7 +246,7 @@ function describeImportError(program: ServerProgram, error: unknown): InvalidVal
 }
 
 function chooseDirectorySelector(program: ServerProgram): OnStep {
-  return hasRealModules(program) ? selectDataDirectory : () => {};
+  return program.hasRealFiles ? selectDataDirectory : () => {};
 }
 
 function observeSteps(selectDirectory: OnStep, onStep: (node: RunningNode) => void): NodeGuard {

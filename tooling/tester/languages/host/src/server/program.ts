@@ -1,11 +1,15 @@
 /** A built module that exports `server`. */
 import type { SourceFile, SourceLocation } from "@gossip-glomers/trace";
 import type { CompiledModule } from "../javascript/run/program.ts";
+import type { LoadableProgram } from "../loadable-program.ts";
 import type { ModuleUses } from "./inspect-module.ts";
 import type { SourceRoot } from "./sender-locator.ts";
 
-export interface ServerProgram {
+export interface ServerProgram extends LoadableProgram {
   readonly language: "server";
+  readonly isServerModule: true;
+  /** Only a module that could tell that it shares its realm can reach `process.env` or a file. */
+  readonly hasRealFiles: boolean;
   /**
    * Each node gets a separate instance of these modules. The entry point comes first, and all paths are
    * absolute.
@@ -14,7 +18,6 @@ export interface ServerProgram {
   /** The imports that we leave to Node.js. It loads them once per thread, so the nodes share them. */
   readonly packageImports: readonly PackageImport[];
   readonly args: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
   /** The user's files, by absolute path. Empty if the entry point is a bundle without a source map. */
   readonly sources: ReadonlyMap<string, SourceFile>;
   readonly root: SourceRoot;
@@ -33,11 +36,6 @@ export interface PackageImport {
   readonly url: string;
   /** The imported names. Null for a dynamic `import()`, which is allowed to fail. */
   readonly names: readonly string[] | null;
-}
-
-/** Only a module that could tell that it shares its realm can reach `process.env` or a file. */
-export function hasRealModules({ uses }: ServerProgram): boolean {
-  return uses.revealing !== undefined;
 }
 
 /** Uses Node.js's wording, so that `adviseOnImport` recognises it. */

@@ -12,6 +12,7 @@ import type { RealTimeNeed } from "@gossip-glomers/engine";
 import { parseFileAndLine } from "@gossip-glomers/trace";
 import { toUserPath } from "../files.ts";
 import { captureCallSites, SourceLocator } from "../javascript/run/source-locator.ts";
+import type { RealIoWatch } from "../loaded-program.ts";
 import { realTimers } from "../real-timers.ts";
 import type { ServerProgram } from "./program.ts";
 
@@ -27,12 +28,6 @@ const moduleLoads = new Set<Promise<unknown>>();
 export function ignoreRealIoDuring(load: Promise<unknown>): void {
   moduleLoads.add(load);
   void Promise.allSettled([load]).then(() => moduleLoads.delete(load));
-}
-
-export interface RealIoWatch {
-  stop(): Promise<void>;
-  /** If a node used real I/O, returns the reason to move to real time. */
-  getNeed(): RealTimeNeed | undefined;
 }
 
 /** Use this only when replaying a failure, because an async hook slows every promise in the thread. */

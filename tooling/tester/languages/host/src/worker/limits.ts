@@ -1,4 +1,4 @@
-/** The limits on time and memory under which guests run. */
+/** The limits on time and memory under which programs run in a worker. */
 
 import type { TestOptions } from "@gossip-glomers/engine";
 import { OptionError } from "@gossip-glomers/engine/data";

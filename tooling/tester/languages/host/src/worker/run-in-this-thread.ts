@@ -1,33 +1,31 @@
 /**
- * Runs a JavaScript guest without a worker, because some debuggers ignore breakpoints in workers. The guest
- * gets the same nodes as in a worker, so the run is the same.
+ * Runs a program without a worker, because some debuggers ignore breakpoints in workers. The program gets
+ * the same nodes as in a worker, so the run is the same.
  */
 import { type RunConfig, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
-import type { LoadableProgram } from "../loadable-program.ts";
-import { removeDataDirectories } from "../server/data-directories.ts";
-import { loadProgram } from "./load-program.ts";
+import type { LoadedProgram } from "../loaded-program.ts";
 import type { RunEnd } from "./worker-protocol.ts";
 
 /** The default, which a worker has. Test runners raise it. */
 const STACK_TRACE_LIMIT = 10;
 
-/** The listeners that are switched off: the thread's own during a run, and the guests' between runs. */
+/** The listeners that are switched off: the thread's own during a run, and the nodes' between runs. */
 const idleListeners = new Map<string, readonly ((...args: unknown[]) => void)[]>();
 
-/** Guests take over the thread's error handling, so only one call may be in progress at a time. */
+/** The nodes take over the thread's error handling, so only one call may be in progress at a time. */
 export async function runInThisThread(
-  program: LoadableProgram,
+  load: () => Promise<LoadedProgram>,
   config: Omit<RunConfig, "environment"> & { readonly omitsSourceLines?: boolean },
-  dataDirectory?: string,
 ): Promise<{ readonly outcome: RunOutcome } & Required<Pick<RunEnd, "files" | "ioReach">>> {
   const { prepareStackTrace, stackTraceLimit } = Error;
   Error.stackTraceLimit = STACK_TRACE_LIMIT;
   swapErrorListeners();
   const restoreSignalListeners = suspendSignalListeners();
+  let loaded: LoadedProgram | undefined;
   try {
-    const { prepareRun } = await loadProgram(program, dataDirectory);
+    loaded = await load();
     let stepCount = 0;
-    const nodes = prepareRun(config.options, config.omitsSourceLines)(() => (stepCount += 1));
+    const nodes = loaded.prepareRun(config.options, config.omitsSourceLines)(() => (stepCount += 1));
     const { environment } = nodes;
     const outcome = await runAndJudge({
       ...config,
@@ -37,7 +35,7 @@ export async function runInThisThread(
     });
     return { outcome, files: nodes.listFiles(), ioReach: nodes.getIoReach() };
   } finally {
-    removeDataDirectories();
+    loaded?.cleanUpRun?.();
     restoreSignalListeners();
     swapErrorListeners();
     Object.assign(Error, { prepareStackTrace, stackTraceLimit });

@@ -1,8 +1,8 @@
 /**
- * The inside of a guest worker: a thread that simulates runs of one program, one job at a time.
+ * The inside of a worker: a thread that simulates runs of one program, one job at a time.
  *
- * Guests run in a separate thread so that `simulation-worker.ts` can terminate one that loops forever or exhausts
- * its memory.
+ * Programs run in a separate thread so that `simulation-worker.ts` can terminate one that loops forever or
+ * exhausts its memory.
  */
 import { accessSync, constants } from "node:fs";
 import { resolve } from "node:path";
@@ -18,16 +18,14 @@ import {
   WorkloadError,
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/trace";
+import { LoadError, NeedsIsolation } from "../load-errors.ts";
 import type { LoadableProgram } from "../loadable-program.ts";
+import type { CreateNodes, LoadedProgram } from "../loaded-program.ts";
 import { publishSlowProcess } from "../process/channel.ts";
 import { sumTrackedMegabytes } from "../process/memory.ts";
 import { Recorder } from "../record/recorder.ts";
-import { removeDataDirectories } from "../server/data-directories.ts";
-import { LoadError } from "../server/load-error.ts";
-import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { getThreadId } from "../thread-timer.ts";
 import { decodeBatch, type EventBatch, encodeBatch } from "./event-batch.ts";
-import { type CreateNodes, type LoadedProgram, loadProgram } from "./load-program.ts";
 import { type RecordingRequest, recordExecutions } from "./record-run.ts";
 import {
   type BlockingReport,
@@ -70,6 +68,8 @@ export interface JobContext<Note> {
    * Like `simulate`, but streams events to the main thread during the run. This must be the job's last run.
    */
   stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd>;
+  /** Like `stream`, but ends the run with a need for real time if a node uses real I/O. */
+  streamUntilRealIo(config: Omit<SimulationConfig, "trace">): Promise<RunEnd>;
   /** Replays a run, and returns the requested executions, or none if the replay diverges. */
   record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]>;
   /** Sends a node's log to the main thread. Pass this as `writeLogFile` for the job's final run. */
@@ -157,6 +157,17 @@ function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
   return runOnWorker({ ...config, trace: { write } }, (runConfig) => streamRun(runConfig, listEvents));
 }
 
+async function streamUntilRealIo(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
+  const found = new AbortController();
+  const watch = loaded?.watchRealIo?.(() => found.abort());
+  if (watch === undefined) return stream(config);
+  const signal = AbortSignal.any([controller.signal, found.signal]);
+  const run = await stream({ ...config, signal }).finally(watch.stop);
+  const realTimeNeed = watch.getNeed();
+  if (realTimeNeed === undefined) return run;
+  return { ...run, crash: { reason: realTimeNeed.reason, isNodesFault: false, realTimeNeed } };
+}
+
 /** Calls `run` with nodes that execute the loaded program. Reports the nodes' progress to the watchdog. */
 async function runOnWorker<End>(
   config: SimulationConfig,
@@ -181,7 +192,9 @@ async function runOnWorker<End>(
   // delay on the node that ran last.
   const onCrash = (): void => void Atomics.store(status, SLOT.run, 0);
   const end = await whileWatched(() =>
-    run({ ...config, environment, limitsStorms: true, onCrash, runUntimed, countSteps }),
+    run({ ...config, environment, limitsStorms: true, onCrash, runUntimed, countSteps }).finally(
+      loaded?.cleanUpRun,
+    ),
   );
   return { ...end, options, seed, files: listFiles(), ioReach: getIoReach() };
 }
@@ -191,7 +204,7 @@ async function whileWatched<Result>(work: () => Promise<Result>): Promise<Result
   const { status }: WorkerData = workerData;
   runCount += 1;
   Atomics.store(status, SLOT.run, runCount);
-  const result = await work().finally(removeDataDirectories);
+  const result = await work();
   Atomics.store(status, SLOT.run, 0);
   return result;
 }
@@ -208,13 +221,13 @@ function runUntimed<Result>(work: () => Result): Result {
 }
 
 /** Loading a server runs its module, which may throw, hang or print. */
-async function load(program: LoadableProgram, dataDirectory: string | undefined): Promise<void> {
+async function load(program: LoadableProgram, loadProgram: () => Promise<LoadedProgram>): Promise<void> {
   const earlier = loaded;
   loaded = earlier?.replace?.(program) ?? null;
   if (loaded !== null) return;
   earlier?.close?.();
-  if (program.language !== "server") {
-    loaded = await loadProgram(program);
+  if (program.isServerModule !== true) {
+    loaded = await loadProgram();
     return;
   }
   forwardOutput("stdout");
@@ -223,7 +236,7 @@ async function load(program: LoadableProgram, dataDirectory: string | undefined)
   // Let the thread exit, as a process would, if the module awaits a promise that never settles.
   parentPort?.unref();
   try {
-    loaded = await whileWatched(() => loadProgram(program, dataDirectory));
+    loaded = await whileWatched(loadProgram);
     report({ kind: "result", result: { run: null } });
   } catch (error) {
     if (error instanceof NeedsIsolation) {
@@ -300,10 +313,10 @@ function endRun(run: RunEnd): RunEnd {
 
 /**
  * Sends the remaining events and a stack trace. The V8 inspector interrupts the running code to call this
- * function, so the stack shows where the guest is stuck.
+ * function, so the stack shows where the node is stuck.
  */
 function sendLastWords(limitSeconds: number): void {
-  removeDataDirectories();
+  loaded?.cleanUpRun?.();
   const workloadError = explainStuckWorkload(limitSeconds);
   if (workloadError !== null) {
     reportFailure(workloadError);
@@ -314,8 +327,13 @@ function sendLastWords(limitSeconds: number): void {
   report({ kind: "last-words", frames });
 }
 
-/** Makes this thread a guest worker. Call it once. */
-export function serveJobs<Job extends TestCase, Note, Summary>(
+/**
+ * Makes this thread a worker. Call it once.
+ *
+ * @param loadProgram - calls the `worker.ts` of the program's language
+ */
+export function serveJobs<Program extends LoadableProgram, Job extends TestCase, Note, Summary>(
+  loadProgram: (program: Program, dataDirectory?: string) => Promise<LoadedProgram>,
   perform: PerformJob<Job, Note, Summary>,
 ): void {
   const { status }: WorkerData = workerData;
@@ -339,6 +357,7 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
         signal: controller.signal,
         simulate,
         stream,
+        streamUntilRealIo,
         record,
         sendLogFile: (node: string, text: string) => report({ kind: "log-file", node, text }),
         notify: createNotifier(),
@@ -351,11 +370,12 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
     }
     unsentEvents = [];
   };
-  parentPort?.on("message", (request: Request<Job>) => {
+  parentPort?.on("message", (request: Request<Job, Program>) => {
     if (request.kind !== "abort") startDirectory = null;
     if (request.kind === "load") {
       directory = request.directory;
-      loading = load(request.program, request.dataDirectory).then(() => request.program);
+      const { program, dataDirectory } = request;
+      loading = load(program, () => loadProgram(program, dataDirectory)).then(() => program);
     }
     if (request.kind === "abort") controller.abort(request.reason);
     if (request.kind === "job") void serve(request.job, request.hasService);

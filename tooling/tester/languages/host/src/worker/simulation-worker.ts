@@ -1,15 +1,14 @@
-/** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
+/** The main thread's handle on a worker: gives it jobs, and ends it if a node exceeds a limit. */
 
 import { MessageChannel, threadId, Worker } from "node:worker_threads";
 import { InvalidValue, type RealTimeNeed, WorkloadError } from "@gossip-glomers/engine";
 import { explainStop, type StopCause, Watchdog } from "@gossip-glomers/engine/watchdog";
 import type { TraceEvent } from "@gossip-glomers/trace";
 import { isBeingDebugged } from "../debugger.ts";
+import { LoadError, NeedsIsolation } from "../load-errors.ts";
 import type { LoadableProgram } from "../loadable-program.ts";
 import { readProcessMegabytes } from "../process/memory.ts";
 import { realTimers } from "../real-timers.ts";
-import { LoadError } from "../server/load-error.ts";
-import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
 import { decodeBatch } from "./event-batch.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
@@ -37,12 +36,6 @@ const LAST_WORDS_TIMEOUT_MS = 3_000;
  */
 const YOUNG_GENERATION_MEGABYTES = 96;
 
-/**
- * Our instrumentation adds sleeps to polling loops in the user's packages. Dependencies get no such sleeps.
- */
-const GO_POLLING_ADVICE =
-  "In Go, only loops in the program's own module may poll. If a dependency does, use --bin.";
-
 const EARLY_EXIT =
   "the process exited before there was a verdict, perhaps because a module called process.exit";
 
@@ -69,10 +62,7 @@ export interface JobListener<Note> {
 }
 
 export interface WorkerOptions {
-  /**
-   * The worker's entry module. It must call `serveJobs`. Its folder must contain a `process-thread.js` that
-   * calls `runProcessThread`.
-   */
+  /** The worker's entry module. It must call `serveJobs`. */
   readonly url: URL;
   readonly limits: WorkerLimits;
   /** The command's working directory. */
@@ -83,7 +73,7 @@ let workerCount = 0;
 
 export class SimulationWorker {
   /** `interruptWorker` finds the thread by this name, so it must be unique in the process. */
-  readonly #name = `glomers guest ${threadId}.${++workerCount}.`;
+  readonly #name = `glomers worker ${threadId}.${++workerCount}.`;
   readonly #status = new Int32Array(
     new SharedArrayBuffer(Object.keys(SLOT).length * Int32Array.BYTES_PER_ELEMENT),
   );
@@ -127,7 +117,7 @@ export class SimulationWorker {
     if (program === this.#program) return;
     this.#program = program;
     this.#send({ kind: "load", program, directory, dataDirectory });
-    if (program.language !== "server") return;
+    if (program.isServerModule !== true) return;
     // Buffer the module's output, and print it only if loading fails. After a successful load, each node
     // prints the same output anyway.
     const outputs: Output[] = [];
@@ -137,7 +127,7 @@ export class SimulationWorker {
     this.#thread.on("message", listener);
     try {
       const resultOrCause = await this.#supervise(Number.POSITIVE_INFINITY);
-      if (!("run" in resultOrCause)) throw new Error(describeStop(resultOrCause, "the module", [], "server"));
+      if (!("run" in resultOrCause)) throw new Error(describeStop(resultOrCause, "the module", []));
     } catch (error) {
       this.end();
       if (!(error instanceof NeedsIsolation)) for (const output of outputs) print(output);
@@ -167,7 +157,7 @@ export class SimulationWorker {
     await this.#thread.terminate();
   }
 
-  /** If a guest exceeds a limit, this ends the worker, and the result is a crashed run. */
+  /** If a node exceeds a limit, this ends the worker, and the result is a crashed run. */
   async perform<Note, Summary>(
     job: TestCase,
     { onEvent, onLogFile, onNote, mutesOutput = false }: JobListener<Note>,
@@ -206,7 +196,7 @@ export class SimulationWorker {
       const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)];
       // A worker that ran out of heap has already ended, and cannot be asked for its stack.
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
-      const reason = describeStop(resultOrCause, node, frames, this.#program?.language);
+      const reason = describeStop(resultOrCause, node, frames, this.#program?.stuckAdvice);
       if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
       // If the run exceeded its time limit but no single step did, the simulation was just too slow. Ask for
       // a real-time run.
@@ -301,10 +291,10 @@ export class SimulationWorker {
   }
 
   /**
-   * Interrupts a stuck worker, which then sends its "last words": its remaining events and the guest's stack.
+   * Interrupts a stuck worker, which then sends its "last words": its remaining events and the node's stack.
    * Returns the stack, which is empty if the worker exits or does not respond in time.
    *
-   * @throws {WorkloadError} if the worker is stuck in the workload's code, and not in a guest
+   * @throws {WorkloadError} if the worker is stuck in the workload's code, and not in a node
    */
   async #collectLastWords(): Promise<readonly string[]> {
     let timer: NodeJS.Timeout | undefined;
@@ -337,12 +327,12 @@ function describeStop(
   cause: StopCause,
   node: string | undefined,
   frames: readonly string[],
-  language: LoadableProgram["language"] | undefined,
+  stuckAdvice?: string,
 ): string {
   const [problem, advice] = explainStop(cause, node);
   const stack = frames.length === 0 ? [] : ["It was running:", ...frames.map((frame) => `  at ${frame}`)];
-  const goAdvice = cause.kind === "step" && language === "go" ? [GO_POLLING_ADVICE] : [];
-  return [problem, ...stack, advice, ...goAdvice].join("\n");
+  const languageAdvice = cause.kind === "step" && stuckAdvice !== undefined ? [stuckAdvice] : [];
+  return [problem, ...stack, advice, ...languageAdvice].join("\n");
 }
 
 function print({ stream, chunk }: Output): void {

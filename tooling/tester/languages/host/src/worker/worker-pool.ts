@@ -3,7 +3,6 @@ import { getOrAdd, type SourceFile } from "@gossip-glomers/trace";
 import { readImportedSource } from "../files.ts";
 import type { LoadableProgram } from "../loadable-program.ts";
 import { realTimers } from "../real-timers.ts";
-import { hasRealModules } from "../server/program.ts";
 import { type CopyProject, type Turn, withScratchDirectory } from "./scratch-directory.ts";
 import { type JobListener, SimulationWorker, type WorkerOptions } from "./simulation-worker.ts";
 import type { JobResult, JobService, TestCase } from "./worker-protocol.ts";
@@ -71,17 +70,13 @@ const sharedWorkers = new Map<string, IdleWorkers>();
 function selectIdleWorkers(options: PoolOptions): IdleWorkers {
   const { program, directory, limits, sharesWorkers = false } = options;
   // These workers are ended when the process leaves its scratch folder, so no other pool may use them.
-  if (needsScratchDirectory(program)) return new IdleWorkers();
+  if (program.hasRealFiles === true) return new IdleWorkers();
   if (sharesWorkers) {
     // A worker copies the environment when it starts, and a test may have changed it since.
     const key = JSON.stringify([program.language, directory, limits, program.env, process.env]);
     return getOrAdd(sharedWorkers, key, () => new IdleWorkers());
   }
-  return program.language === "server" ? getServerWorkers(options, program.env) : new IdleWorkers();
-}
-
-function needsScratchDirectory(program: LoadableProgram): boolean {
-  return program.language === "server" && hasRealModules(program);
+  return program.isServerModule === true ? getServerWorkers(options, program.env) : new IdleWorkers();
 }
 
 /**
@@ -121,10 +116,12 @@ export class WorkerPool {
 
   /** Returns the user's source files among `files`, which are relative to the user's directory. */
   selectSources(files: ReadonlySet<string>): readonly SourceFile[] {
-    const { program } = this;
+    const { lateRoot } = this.program;
     const known = this.sources.filter(({ file }) => files.has(file));
+    if (lateRoot === undefined) return known;
+    const { folder, directory } = lateRoot;
     const others = [...files].filter((file) => !known.some((source) => source.file === file));
-    return [...known, ...others.flatMap((file) => readLateSource(program, file) ?? [])];
+    return [...known, ...others.flatMap((file) => readImportedSource(file, folder, directory) ?? [])];
   }
 
   async perform<Note, Summary>(
@@ -139,7 +136,7 @@ export class WorkerPool {
 
   /** Calls `run`, which loads and runs the program in this thread, in the working directory that it needs. */
   withoutWorker<Result>(run: (dataDirectory?: string) => Promise<Result>): Promise<Result> {
-    if (!needsScratchDirectory(this.program)) return run();
+    if (this.program.hasRealFiles !== true) return run();
     return withScratchDirectory(this.#copyProject, (turn) => {
       const dataDirectory = turn.enterForLoad();
       turn.enterForRun();
@@ -162,7 +159,7 @@ export class WorkerPool {
       if (!worker.hasEnded) this.#idle.add(worker);
       return result;
     };
-    return needsScratchDirectory(program) ? withScratchDirectory(this.#copyProject, work) : work();
+    return program.hasRealFiles === true ? withScratchDirectory(this.#copyProject, work) : work();
   }
 
   #takeWorker(): SimulationWorker {
@@ -173,11 +170,4 @@ export class WorkerPool {
   takeIdleWorker(): SimulationWorker | null {
     return this.#idle.take();
   }
-}
-
-/** Reads a file that the program has imported during a run, in the languages that allow this. */
-function readLateSource(program: LoadableProgram, file: string): SourceFile | undefined {
-  if (program.language === "python") return readImportedSource(file, program.root, program.directory);
-  if (program.language !== "javascript" || program.lateRoot === undefined) return undefined;
-  return readImportedSource(file, program.lateRoot.folder, program.lateRoot.directory);
 }

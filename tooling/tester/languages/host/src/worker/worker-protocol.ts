@@ -1,4 +1,4 @@
-/** The messages between the main thread and a guest worker. Everything here survives `structuredClone`. */
+/** The messages between the main thread and a worker. Everything here survives `structuredClone`. */
 
 import type { MessagePort } from "node:worker_threads";
 import type { Recording, RunConfig } from "@gossip-glomers/engine";
@@ -44,14 +44,14 @@ export const LAST_WORDS_FUNCTION = "glomersSendLastWords";
 /** Every job names a test case. What the worker does with it is up to the worker's entry point. */
 export type TestCase = Pick<RunConfig, "options" | "seed">;
 
-export type Request<Job = TestCase> =
+export type Request<Job = TestCase, Program = LoadableProgram> =
   /**
    * Loads a program. If the program is a server, the worker replies with `result` or `failed`. Workload file
    * paths are relative to `directory`. A server with real modules gets `dataDirectory` while it loads.
    */
   | {
       readonly kind: "load";
-      readonly program: LoadableProgram;
+      readonly program: Program;
       readonly directory: string;
       readonly dataDirectory?: string | undefined;
     }

@@ -1,7 +1,8 @@
 /** Tests the environment that an unchanged Python program sees in virtual time. */
 import { traceLine } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
-import { describeEnd, describeOnPythons, load, readReports } from "./run-python.ts";
+import { describeEnd, readReports } from "../outcomes.ts";
+import { describeOnPythons, load } from "./run-python.ts";
 
 const STYLES = {
   "a plain loop": "import serving; serving.serve()",

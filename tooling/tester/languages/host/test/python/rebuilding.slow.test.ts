@@ -8,9 +8,9 @@ import { asSimulatedProcesses } from "../../src/host/environment.ts";
 import { ForkServer } from "../../src/process/fork-server.ts";
 import { buildPythonProgram } from "../../src/python/build/build.ts";
 import { type LoadedPython, loadPython } from "../../src/python/run/load-python.ts";
+import { readReports } from "../outcomes.ts";
 import { useTempDirectories } from "../temp-directories.ts";
 import { listPythons } from "../toolchains/python.ts";
-import { readReports } from "./run-python.ts";
 
 const createDirectory = useTempDirectories();
 

@@ -73,21 +73,8 @@ export function load(program: PythonProgram): Run {
   };
 }
 
-/** Collects what a node has passed to `report`, with the last value of each name. */
-export function readReports({ events }: RunOutcome, node = "n0"): Record<string, string> {
-  const lines = events.flatMap((event) => (event.kind === "log" && event.node === node ? [event.line] : []));
-  return Object.fromEntries(lines.map((line) => line.split(/: (.*)/s, 2)));
-}
-
 /** If the text starts with a newline, drops it and strips the first line's indentation from every line. */
 function dedent(text: string): string {
   const indentation = /^\n( *)/.exec(text)?.[1];
   return indentation === undefined ? text : text.slice(1).replace(new RegExp(`^${indentation}`, "gm"), "");
-}
-
-/** Returns `valid`, or else what shows why not. */
-export function describeEnd(outcome: RunOutcome): string {
-  if (outcome.kind === "crashed") return outcome.reason;
-  const { valid, findings } = outcome.judged;
-  return valid === true ? "valid" : findings.map(({ kind }) => kind).join(", ");
 }

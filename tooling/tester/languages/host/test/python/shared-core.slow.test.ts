@@ -1,8 +1,9 @@
 import { availableParallelism } from "node:os";
 import { expect, test } from "vitest";
-import { UNPINNED_TURNS } from "../../src/process/shared-core.ts";
+import { SharedCore, UNPINNED_TURNS } from "../../src/process/shared-core.ts";
 import { canPin, expectSharedCore, LONG_RUN } from "../expect-shared-core.ts";
-import { describeEnd, describeOnPythons, load, readReports } from "./run-python.ts";
+import { describeEnd, readReports } from "../outcomes.ts";
+import { describeOnPythons, load } from "./run-python.ts";
 
 const COUNTS_CORES = `
   import os, sys, threading
@@ -38,7 +39,7 @@ const SETS_CORES = `
 describeOnPythons("a long run", (createProgram) => {
   test.runIf(canPin)("shares one core with its nodes, which cannot tell", async () => {
     const run = load(createProgram(COUNTS_CORES));
-    await expectSharedCore(async () => {
+    await expectSharedCore(SharedCore.prototype, async () => {
       expect(readReports(await run(LONG_RUN.split(" ")))).toEqual({ "distinct counts": "1" });
     });
   });

@@ -2,7 +2,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { describeEnd, describeOnPythons, load } from "./run-python.ts";
+import { describeEnd } from "../outcomes.ts";
+import { describeOnPythons, load } from "./run-python.ts";
 
 /**
  * Pairs each unsupported statement with its description in the report. The statement is stopped before it

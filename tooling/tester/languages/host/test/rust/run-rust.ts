@@ -14,7 +14,7 @@ import { compileShim, prepareHooks } from "../../src/rust/build/prepare-shim.ts"
 import { findToolchain } from "../../src/rust/build/toolchain.ts";
 import type { RustProgram } from "../../src/rust/program.ts";
 import { loadRust } from "../../src/rust/run/load-rust.ts";
-import { canTest } from "../toolchains/languages.ts";
+import { hasToolchain } from "../has-toolchain.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
 
@@ -23,7 +23,7 @@ const DEBIAN_CRATES = "/usr/share/cargo/registry";
 const TEST = "-w unique-ids --node-count 1 --time-limit 1";
 
 export const canTestRust: boolean =
-  process.platform === "linux" && process.arch === "x64" && canTest("cargo");
+  process.platform === "linux" && process.arch === "x64" && hasToolchain("cargo");
 
 /** @param flags - extra flags for `glomers test`, appended to `TEST` */
 export type Run = (flags?: string, seed?: number, recorder?: Recorder) => Promise<RunOutcome>;

@@ -5,10 +5,11 @@ import { join } from "node:path";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import { traceLine } from "@gossip-glomers/trace";
 import { beforeAll, describe, expect, test } from "vitest";
+import { SharedCore } from "../../src/process/shared-core.ts";
 import { Recorder } from "../../src/record/recorder.ts";
 import type { RustProgram } from "../../src/rust/program.ts";
 import { canPin, expectSharedCore, LONG_RUN } from "../expect-shared-core.ts";
-import { describeEnd, readReports } from "../python/run-python.ts";
+import { describeEnd, readReports } from "../outcomes.ts";
 import { listStalledLines } from "../stalled-lines.ts";
 import { useTempDirectories } from "../temp-directories.ts";
 import { buildCrates, canTestRust, compileFixture, load, type Run } from "./run-rust.ts";
@@ -97,7 +98,7 @@ describe.runIf(canTestRust)("a Rust program", () => {
     });
 
     test.runIf(canPin)("shares one core with the simulator during a long run", async () => {
-      await expectSharedCore(() => load(threads, "probe", "")(LONG_RUN));
+      await expectSharedCore(SharedCore.prototype, () => load(threads, "probe", "")(LONG_RUN));
     });
 
     test("has the same trace for a seed, after other runs and under another fork server", async () => {

@@ -1,8 +1,9 @@
 /** Finds the interpreters for the tests that start Python nodes. */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { mkdirSync, symlinkSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import TESTED from "../../src/python/tested-versions.json" with { type: "json" };
 
 export interface TestedPython {
   /** Such as `3.9`. */
@@ -96,11 +97,9 @@ function listNamedPythons(): readonly TestedPython[] {
 
 /** Lists the tested Python versions, newest first. */
 function listTestedVersions(): readonly string[] {
-  const path = join(import.meta.dirname, "../../src/python/tested-versions.json");
-  const range: { oldest: string; newest: string } = JSON.parse(readFileSync(path, "utf8"));
   const readMinor = (version: string): number => Number(version.split(".")[1]);
   const versions: string[] = [];
-  for (let minor = readMinor(range.newest); minor >= readMinor(range.oldest); minor--)
+  for (let minor = readMinor(TESTED.newest); minor >= readMinor(TESTED.oldest); minor--)
     versions.push(`3.${minor}`);
   return versions;
 }

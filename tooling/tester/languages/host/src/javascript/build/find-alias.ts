@@ -4,9 +4,10 @@
  */
 
 import { join, resolve } from "node:path";
+import { findFolderWith } from "../../files.ts";
 import { isInstalled } from "../compile/file-kinds.ts";
 import type { JavaScriptProgram } from "../run/program.ts";
-import { findFolderWith, readManifest } from "./program-folder.ts";
+import { readManifest } from "./program-folder.ts";
 
 /** Matches the name of the package in a specifier, with its scope. */
 const PACKAGE_NAME = /^(@[^/]+\/)?[^/]*/;

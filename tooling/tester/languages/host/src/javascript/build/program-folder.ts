@@ -1,17 +1,10 @@
 /** Finds the package that a JavaScript file belongs to. */
 
-import { existsSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { listAncestors } from "@gossip-glomers/trace/file-system";
-import { readProgramFile } from "../../files.ts";
+import { findFolderWith, readProgramFile } from "../../files.ts";
 import { isInstalled } from "../compile/file-kinds.ts";
 
 const OUR_PACKAGE_NAME = /^(glomers$|@gossip-glomers\/)/;
-
-/** Returns the nearest folder above `file` that has a file of this name. */
-export function findFolderWith(name: string, file: string): string | null {
-  return listAncestors(dirname(file)).find((folder) => existsSync(join(folder, name))) ?? null;
-}
 
 /**
  * Returns the base folder for source locations. This is the package root, or the entry file's folder if there

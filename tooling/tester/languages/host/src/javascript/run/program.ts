@@ -1,6 +1,7 @@
 /** A built JavaScript program: every module that it references, compiled to CommonJS. */
 
 import type { SourceFile, SourceLocation } from "@gossip-glomers/trace";
+import type { LoadableProgram } from "../../loadable-program.ts";
 
 /**
  * The directory in which a program sees its modules. Fixed, so that traces are identical on every machine.
@@ -13,12 +14,11 @@ export const PROGRAM_DIRECTORY = "/app";
  */
 export const MACHINE_ROOT = "/machine";
 
-export interface JavaScriptProgram {
+export interface JavaScriptProgram extends LoadableProgram {
   readonly language: "javascript";
   /** The first module is the entry point. */
   readonly modules: readonly CompiledModule[];
   readonly args: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
   /** The user's files, by absolute path. Build output is represented by its original sources. */
   readonly sources: ReadonlyMap<string, SourceFile>;
   /** Maps each package folder's simulated path to its real path. */
