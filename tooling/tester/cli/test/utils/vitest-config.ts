@@ -6,6 +6,9 @@ import { globalSetup, preset, readOnce, selectTier } from "@gossip-glomers/confi
 import { pathWithPython } from "@gossip-glomers/host/testing/python";
 import type { ViteUserConfig } from "vitest/config";
 
+/** The CLI's source starts its threads and its launcher from the bundle. */
+const BUNDLE_URL = new URL("../../dist/", import.meta.url).href;
+
 export function configureCliTests(mode: string): ViteUserConfig {
   const tier = selectTier(mode);
   return {
@@ -15,7 +18,7 @@ export function configureCliTests(mode: string): ViteUserConfig {
     test: {
       ...preset.test,
       ...tier,
-      env: { ...tier.env, PATH: pathWithPython() },
+      env: { ...tier.env, PATH: pathWithPython(), GLOMERS_TEST_BUNDLE_URL: BUNDLE_URL },
       // Use all cores for long tests, because the CLI has most of them, and they finish last.
       maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
       pool: "forks",

@@ -6,9 +6,9 @@ type BundledScript = "launcher.js" | "process-thread.js" | "simulation-worker.js
 
 /**
  * Returns the URL of a script in the CLI's bundle, where it is next to this module. Tests that run the CLI's
- * source in their own process get the script from the CLI's `dist`.
+ * source in their own process name the bundle's folder in `GLOMERS_TEST_BUNDLE_URL`.
  */
 export function locateBundledScript(name: BundledScript): URL {
-  const folder = typeof IS_BUNDLED === "undefined" ? "../../../cli/dist" : ".";
-  return new URL(`${folder}/${name}`, import.meta.url);
+  const testBundle = typeof IS_BUNDLED === "undefined" ? process.env.GLOMERS_TEST_BUNDLE_URL : undefined;
+  return new URL(name, testBundle ?? import.meta.url);
 }
