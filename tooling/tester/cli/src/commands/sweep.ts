@@ -25,7 +25,8 @@ import { resultOptions } from "../result/options.ts";
 import { REAL_TIME_SECONDS } from "../shrink/budget.ts";
 import { workloadOption } from "../sweep/shared-options.ts";
 import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";
-import { runSweep, type Shard, type SweepOptions } from "../sweep/sweep.ts";
+import type { Shard, SweepOptions } from "../sweep/sweep.ts";
+import { sweepAndReport } from "../sweep/sweep-and-report.ts";
 
 /**
  * A sweep can afford far fewer runs in real time (`bin`) than in virtual time (`module`), so the real-time
@@ -192,7 +193,7 @@ Exit codes:
   async run({ program, ...options }, context) {
     announceProgram(program, context);
     const { subject, load } = await resolveWithProgress(program, null, context);
-    return runSweep({ ...options, subject }, load, nameProgram(program, context));
+    return sweepAndReport({ ...options, subject }, load, nameProgram(program, context));
   },
 });
 

@@ -1,41 +1,21 @@
-/** Runs the seeds of a sweep, reports the failures as they occur, and shrinks the first one of each cause. */
+/** Draws and runs the seeds of a sweep, and stores the runs that are not valid. */
 
-import { resolve } from "node:path";
-import type { Context } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import type { TestOptions } from "@gossip-glomers/engine";
 import { explainFailure } from "../explain/explain-failure.ts";
-import { displayPath } from "../files.ts";
-import { shrinkAndReport } from "../print/shrink-and-report.ts";
-import type { Program } from "../program/program.ts";
-import { offerVirtualTime } from "../program/virtual-time-advice.ts";
-import { failureCause, nameFailure } from "../run/cause.ts";
-import { throttleProgress } from "../run/progress.ts";
-import { isExcused, warnOfRealModules } from "../run/real-modules.ts";
-import { type StoredRun, storeRun } from "../run/run-and-store.ts";
+import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import { failureCause } from "../run/cause.ts";
+import { type StoreConfig, type StoredRun, storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { isDead, measureService } from "../run/service.ts";
-import { isPreemptible } from "../run/test.ts";
-import { chooseBudget } from "../shrink/budget.ts";
+import { isPreemptible, type TestCode } from "../run/test.ts";
 import { getRun } from "../shrink/extract-script.ts";
 import { describeFailure, writeFailureRecord } from "../shrink/failure-record.ts";
-import { loadInvariants } from "../workload/load-invariants.ts";
-import { resolveWorkload } from "../workload/resolve-workload.ts";
-import { NetworkSurvival } from "./network-survival.ts";
-import { reportSweep } from "./report-sweep.ts";
+import { NetworkSurvival, type SettingRecord } from "./network-survival.ts";
 import { SweepResults } from "./results.ts";
 import { runSeeds, type SeedCase } from "./run-seeds.ts";
-import { noteIgnoredArguments } from "./shared-options.ts";
 import { hasEndedEarly, measureLongestPause } from "./short-endings.ts";
 import { Swarm, type SweepRange } from "./swarm.ts";
-import {
-  failureText,
-  serviceText,
-  shortEndingsText,
-  stopText,
-  sweepProgressLine,
-  sweepSummary,
-  warningText,
-} from "./sweep-text.ts";
+import type { Tally } from "./tally.ts";
 
 /** One of several equal parts of the seeds. `part` counts from 1. */
 export interface Shard {
@@ -61,40 +41,40 @@ export interface SweepOptions extends SweepRange {
   readonly store: string;
 }
 
+interface SweepListener {
+  /** Receives the options of one seed, once the forwarded options have proved valid. */
+  onStart(example: TestOptions): void;
+  onProgress(tally: Tally, seedCount: number): void;
+  /** Receives each stored run that the user should see. */
+  onReport(run: StoredRun): void;
+  /** An unavailable run may still be explained and reported afterwards. */
+  onSeedsEnded(): void;
+}
+
+interface CompletedSweep {
+  readonly results: SweepResults;
+  readonly deadlySettings: readonly SettingRecord[];
+  readonly shortEndingCount: number;
+  readonly seedsLeft: number;
+}
+
 /**
  * Valid runs are not stored, because writing a run takes longer than simulating it.
  *
- * @returns the exit code of the worst run, or that of the interruption
- * @throws {OptionError} if the subject does not exist, or a forwarded option is invalid
+ * @throws {OptionError} if a forwarded option is invalid
  */
 export async function runSweep(
   options: SweepOptions,
-  load: Program["load"],
-  context: Context,
-): Promise<ExitCode> {
-  const { output, interruption, directory } = context;
-  const workload = await resolveWorkload(options.workload, directory);
-  const code = {
-    workload,
-    invariants: await loadInvariants(options.invariantsFile, directory),
-    subject: await load(),
-  };
-  const storage = { root: resolve(directory, options.store), version: context.version };
+  code: TestCode & { readonly subject: ResolvedSubject },
+  storage: StoreConfig,
+  signal: AbortSignal,
+  listener: SweepListener,
+): Promise<CompletedSweep> {
+  const { workload } = code;
   const seeds = listSeeds(options);
   const results = new SweepResults(options.maxFailures);
   const { tally } = results;
-  const start = performance.now();
-  const showProgress = throttleProgress(output);
-  const shouldStop = (): boolean => interruption.cause !== null || tally.failures >= options.maxFailures;
-  const examplesByCause = new Map<string | null, StoredRun>();
-  const print = (run: CompletedRun, folder: string): void => {
-    const cause = failureCause(run.outcome, false);
-    const name = cause === null ? null : nameFailure(cause, run.outcome);
-    if (!examplesByCause.has(name)) examplesByCause.set(name, { ...run, folder });
-    const caveat = warnOfRealModules(run);
-    if (caveat !== null) output.print(caveat);
-    output.print(failureText({ ...run, store: displayPath(folder, directory) }, output.colours));
-  };
+  const shouldStop = (): boolean => signal.aborted || tally.failures >= options.maxFailures;
 
   const record = (run: CompletedRun): void => {
     const disposition = results.add(run);
@@ -103,7 +83,7 @@ export async function runSweep(
     // An inconclusive run is stored too, but is not a failure.
     if (failureCause(run.outcome) !== null)
       writeFailureRecord(folder, { ...describeFailure(run), seed: run.seed });
-    if (disposition === "print") print(run, folder);
+    if (disposition === "print") listener.onReport({ ...run, folder });
   };
   const range: SweepRange = {
     ...options,
@@ -116,7 +96,7 @@ export async function runSweep(
   };
   const swarm = new Swarm(range, workload);
   swarm.assertOptionsTakeEffect();
-  noteIgnoredArguments(swarm.draw(0), options.testArguments, context);
+  listener.onStart(swarm.draw(0));
   const survival = new NetworkSurvival();
   const drawCase = (seed: number): SeedCase => ({
     // `survival` avoids network settings that stalled the cluster in earlier runs. Bypass it for brief
@@ -131,10 +111,10 @@ export async function runSweep(
   });
 
   const { jobs, allowsShortEndings } = options;
-  const config = { code, signal: interruption.signal, jobs, allowsShortEndings, drawCase, shouldStop };
+  const config = { code, signal, jobs, allowsShortEndings, drawCase, shouldStop };
   let shortEndingCount = 0;
   const unreported = await runSeeds(seeds, config, ({ result, secondFailure }) => {
-    if (interruption.cause !== null) return;
+    if (signal.aborted) return;
     const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;
     if (service !== null) {
       // Exclude two kinds of run from the survival statistics. With `movingCut`, few operations succeed on
@@ -149,44 +129,22 @@ export async function runSweep(
     if (secondFailure !== null) record(secondFailure);
     else if ("outcome" in result) record(result);
     else results.addPassed(result, result.again);
-    if (shouldStop()) return;
-    showProgress(() => sweepProgressLine(tally, seeds.length, performance.now() - start));
+    if (!shouldStop()) listener.onProgress(tally, seeds.length);
   });
 
   for (const run of unreported) if (tally.failures < options.maxFailures) record(run);
 
-  output.status(null);
-  const unavailable = await results.settleUnavailableRuns((run) =>
-    explainFailure(run, { signal: interruption.signal }),
-  );
+  listener.onSeedsEnded();
+  const unavailable = await results.settleUnavailableRuns((run) => explainFailure(run, { signal }));
   if (unavailable !== null) {
     const { first, otherSeeds } = unavailable;
     const folder = storeRun(first, storage);
     if (failureCause(first.outcome, false) !== null)
       writeFailureRecord(folder, { ...describeFailure(first), seed: first.seed, unstoredSeeds: otherSeeds });
-    print(first, folder);
+    listener.onReport({ ...first, folder });
   }
-  output.print(sweepSummary(tally, performance.now() - start, output.colours));
-  const service = serviceText(tally, survival.listDeadlySettings());
-  if (service !== "") output.print(`\n${service}`);
-  if (shortEndingCount > 0) output.print(`\n${shortEndingsText(shortEndingCount, options.recoverySeconds)}`);
-  const seedsLeft = seeds.length - tally.runs;
-  if (seedsLeft > 0 && interruption.cause === null) output.print(`\n${stopText(tally.failures, seedsLeft)}`);
-  for (const warning of results.warnings.values()) output.print(`\n${warningText(warning)}`);
-
-  const budget = chooseBudget(code.subject, options.budgetSeconds, results.firstFailures.size);
-  for (const [cause, failure] of results.firstFailures) {
-    if (interruption.cause !== null || budget.ms === 0) break;
-    if (isExcused(failure)) continue;
-    // A run that crashed in its setup has nothing to shrink.
-    if (failure.outcome.kind === "crashed" && getRun(failure.outcome).history.length === 0) continue;
-    output.print("");
-    examplesByCause.set(cause, await shrinkAndReport(failure, budget, storage.root, context));
-  }
-  reportSweep(options.workload, examplesByCause, results, context);
-  const offer = tally.failures > 0 ? await offerVirtualTime(options.subject, context) : null;
-  if (offer !== null) output.print(`\n${offer}`);
-  return interruption.cause?.code ?? exitCode[tally.worstStatus];
+  const deadlySettings = survival.listDeadlySettings();
+  return { results, deadlySettings, shortEndingCount, seedsLeft: seeds.length - tally.runs };
 }
 
 function listSeeds({ from, seeds, shard }: SweepOptions): readonly number[] {
