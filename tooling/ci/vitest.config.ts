@@ -1,6 +1,6 @@
 import { DurationsReporter } from "@gossip-glomers/config/durations";
 import { preset, selectTier, type TierSettings } from "@gossip-glomers/config/vitest";
-import { pathWithPython } from "@gossip-glomers/host/testing/python";
+import { pathWithPython } from "@gossip-glomers/python/testing/python";
 import { defineConfig } from "vitest/config";
 
 const DOCUMENT_TESTS = "test/*-in-documents.slow.test.ts";

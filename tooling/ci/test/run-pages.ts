@@ -10,9 +10,9 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from "node:os";
 import { join, relative, sep } from "node:path";
 import { CHECKER_CORPUS } from "@gossip-glomers/checkers/testing";
+import { canTest } from "@gossip-glomers/cli/testing/languages";
 import { skipPagesOfValidRuns } from "@gossip-glomers/cli/testing/skip-pages";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
-import { canTest } from "@gossip-glomers/host/testing/languages";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { listSolutions } from "@gossip-glomers/release/published";
 import { type Document, root } from "@gossip-glomers/site/documents";
 import { afterAll, test } from "vitest";

@@ -72,13 +72,22 @@ test.each([
   ["tooling/fault-scenarios/src/scenarios.ts", "kafka#test"],
   ["tooling/tester/test-utils/corpus/INDEX.md", "cli#test:slow"],
   ["tooling/tester/core/diagnostics/test/patterns.ts", "cli#test"],
-  ["tooling/tester/core/engine/src/challenges/trace-builder.fixture.ts", "report#test"],
-  ["tooling/tester/core/engine/src/challenges/challenges.ts", "echo#maelstrom"],
+  ["tooling/tester/core/engine/test/trace-builder.ts", "report#test"],
+  ["tooling/tester/core/challenges/src/challenges.ts", "echo#maelstrom"],
   ["glomers.json", "echo#maelstrom"],
-  [".github/actions/toolchains/action.yml", "host#test:slow"],
+  [".github/actions/toolchains/action.yml", "go#test:slow"],
   [".github/actions/toolchains/action.yml", "ci#test:real"],
 ])("editing %s reruns %s", (file, task) => {
   expect(listReruns(file)).toContain(task);
+});
+
+const LANGUAGES = ["go", "javascript", "python", "rust"];
+
+test.each(LANGUAGES)("editing %s reruns no task of another language", (name) => {
+  const pattern = new RegExp(`^(${LANGUAGES.join("|")})#`);
+  const reruns = filterReruns(`tooling/tester/languages/${name}/src/runtime.ts`, pattern);
+  expect(reruns).toContain(`${name}#build`);
+  expect(reruns.filter((task) => !task.startsWith(`${name}#`))).toEqual([]);
 });
 
 test.each(solutions)("editing %s reruns no task of the CLI or of another solution", (name) => {

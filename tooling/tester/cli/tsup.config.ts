@@ -31,16 +31,19 @@ const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
   },
 };
 
+const RUNNER = "node_modules/@gossip-glomers/runner/src";
+const JAVASCRIPT = "node_modules/@gossip-glomers/javascript/dist";
+
 const commandLine: Options = {
   // The command line, its threads and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
-    "simulation-worker": "src/start-simulation-worker.ts",
-    "process-thread": "src/run/process-thread.ts",
-    "watchdog-thread": "src/process/watchdog-thread.ts",
-    launcher: "src/program/launcher.ts",
-    "register-typescript": "src/program/register-typescript.ts",
-    "typescript-hooks": "src/program/typescript-hooks.ts",
+    "simulation-worker": `${RUNNER}/start-simulation-worker.ts`,
+    "process-thread": `${JAVASCRIPT}/process/start-process-thread.js`,
+    "watchdog-thread": `${RUNNER}/watchdog/watchdog-thread.ts`,
+    launcher: `${JAVASCRIPT}/process/launcher.js`,
+    "register-typescript": `${JAVASCRIPT}/process/register-typescript.js`,
+    "typescript-hooks": `${JAVASCRIPT}/process/typescript-hooks.js`,
     "simulate/simulate": "src/simulate/simulate.ts",
     "workload/workload": "src/workload/workload.ts",
   }),
@@ -72,9 +75,8 @@ function readFontFaces(): string {
  */
 const compiler: Options = {
   ...bin({
-    "typescript-compiler":
-      "node_modules/@gossip-glomers/host/dist/javascript/compile/typescript-compiler.cjs",
-    parsers: "node_modules/@gossip-glomers/host/dist/javascript/compile/parsers.cjs",
+    "typescript-compiler": `${JAVASCRIPT}/compile/typescript-compiler.cjs`,
+    parsers: `${JAVASCRIPT}/compile/parsers.cjs`,
   }),
   format: "cjs",
   minify: true,

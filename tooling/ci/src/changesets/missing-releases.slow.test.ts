@@ -216,7 +216,12 @@ test("an empty changeset does not cover a new package", async () => {
 test.each([
   { folder: "packages/protocol", field: "devDependencies", key: "zod", needsChangeset: false },
   { folder: "tooling/tester/cli", field: "devDependencies", key: "axe-core", needsChangeset: false },
-  { folder: "tooling/tester/languages/host", field: "dependencies", key: "acorn", needsChangeset: false },
+  {
+    folder: "tooling/tester/languages/javascript",
+    field: "dependencies",
+    key: "acorn",
+    needsChangeset: false,
+  },
   { folder: "tooling/tester/languages/host", field: "dependencies", key: "added", needsChangeset: true },
   { folder: "packages/protocol", field: "dependencies", key: "zod", needsChangeset: true },
   { folder: "packages/protocol", field: "peerDependencies", key: "zod", needsChangeset: true },

@@ -21,13 +21,13 @@ import {
   type SweepRange,
   withExperiments,
 } from "@gossip-glomers/cli/testing/internals";
+import { canTest } from "@gossip-glomers/cli/testing/languages";
 import { verifyExperiments } from "@gossip-glomers/cli/testing/verify-experiments";
 import { verifyReport } from "@gossip-glomers/cli/testing/verify-report";
 import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
 import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
-import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
-import { canTest } from "@gossip-glomers/host/testing/languages";
+import { GO_FIXTURES } from "@gossip-glomers/go/testing/fixtures";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { STARTERS_DIRECTORY } from "@gossip-glomers/playground/testing";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { describe, expect, onTestFinished, test } from "vitest";

@@ -28,10 +28,10 @@ import {
 } from "@gossip-glomers/cli/testing/glomers";
 import type { TemplateName } from "@gossip-glomers/cli/testing/internals";
 import { exitCode, resolveLanguage } from "@gossip-glomers/cli/testing/internals";
+import { canTest } from "@gossip-glomers/cli/testing/languages";
 import { workloadNames } from "@gossip-glomers/engine";
-import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
-import { canTest } from "@gossip-glomers/host/testing/languages";
+import { GO_FIXTURES } from "@gossip-glomers/go/testing/fixtures";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { findPackage } from "../find-package.ts";

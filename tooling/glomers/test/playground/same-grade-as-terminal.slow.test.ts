@@ -69,6 +69,7 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
   };
   const program = {
     subject: task.subject,
+    notify() {},
     load: async () => ({ kind: "function", server }) as const,
     loadProcess: () => Promise.reject(new Error("the playground has no process")),
   };

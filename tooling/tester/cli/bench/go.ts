@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { PARTS } from "@gossip-glomers/engine/data";
+import { PARTS } from "@gossip-glomers/challenges";
 import { layOutNode } from "./node-project.ts";
 
 const DEFAULT_NODES = { "3b": "star.go", "3d": "star.go", "5b": "shared-log.go", "6c": "last-write-wins.go" };

@@ -24,7 +24,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { exitCode } from "../src/cli/exit-code.ts";
+import { exitCode } from "../src/terminal/exit-code.ts";
 import { COMMAND_ROWS } from "./growth/command-rows.ts";
 import { HISTORY_ROWS } from "./growth/history-rows.ts";
 import { createEnvironment, type Row } from "./growth/row.ts";

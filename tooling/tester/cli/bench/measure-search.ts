@@ -2,8 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { exitCode } from "../src/cli/exit-code.ts";
-import { SWEEP_FAULTS } from "../src/sweep/swarm.ts";
+import { SWEEP_FAULTS } from "@gossip-glomers/runner/sweep/swarm";
+import { exitCode } from "../src/terminal/exit-code.ts";
 
 export const CLI_BIN = join(import.meta.dirname, "../dist/bin.js");
 

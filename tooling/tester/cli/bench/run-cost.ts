@@ -11,7 +11,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
-import { exitCode } from "../src/cli/exit-code.ts";
+import { exitCode } from "../src/terminal/exit-code.ts";
 import { findOrBuild, OWN_BIN } from "./build-commit.ts";
 import { runGlomers } from "./measure-search.ts";
 

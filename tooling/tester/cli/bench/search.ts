@@ -15,9 +15,9 @@
 import { spawnSync } from "node:child_process";
 import { basename } from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { resolveWorkload } from "@gossip-glomers/runner/workload/resolve-workload";
 import { readStoredRun, runOfHistory } from "@gossip-glomers/trace";
 import { disk } from "@gossip-glomers/trace/store";
-import { resolveWorkload } from "../src/workload/resolve-workload.ts";
 
 const ROUNDS = 20;
 

@@ -1,4 +1,4 @@
 /** Writes the build id, as the last step of the build. */
-import { writeBuildId } from "../src/cli/build-id.ts";
+import { writeBuildId } from "../src/terminal/build-id.ts";
 
 writeBuildId("dist");

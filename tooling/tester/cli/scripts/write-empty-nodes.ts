@@ -4,10 +4,10 @@
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import type { TemplateName } from "@gossip-glomers/programs/templates";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { renderEmptyNode } from "../src/new/empty-node.ts";
 import { REQUESTS } from "../src/new/requests.ts";
-import type { TemplateName } from "../src/new/template-names.ts";
 
 const [language, pattern] = process.argv.slice(2) as [TemplateName, string];
 

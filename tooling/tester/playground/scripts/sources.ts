@@ -6,8 +6,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, extname, join } from "node:path";
+import { PARTS } from "@gossip-glomers/challenges";
 import { listFolder } from "@gossip-glomers/config/stray-files";
-import { PARTS } from "@gossip-glomers/engine/data";
 import { workloadContracts } from "@gossip-glomers/protocol/internal";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 

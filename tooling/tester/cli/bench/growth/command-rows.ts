@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { CLI_BIN } from "../measure-search.ts";
 import { type Child, createEnvironment, type Row } from "./row.ts";
 

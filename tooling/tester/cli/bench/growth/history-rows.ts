@@ -1,7 +1,7 @@
 /** The rows that run `glomers check` on a generated history. A size counts operations, or a transaction's steps. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { createLists, type RandomInt, type Request, writeHistory } from "../generate-history.ts";
 import { CLI_BIN } from "../measure-search.ts";
 import * as databases from "./databases.ts";

@@ -1,9 +1,9 @@
 /** A part's verdict and report. Must be JSON-serializable, because a child process may send it. */
-import type { Verdict } from "@gossip-glomers/engine";
+import type { Verdict } from "@gossip-glomers/challenges";
 import type { Headline } from "@gossip-glomers/report";
 import type { MovedRun } from "@gossip-glomers/report/terminal";
-import type { FalseStart } from "../program/find/wrong-guess.ts";
-import type { Result } from "../result/result.ts";
+import type { Result } from "@gossip-glomers/runner/result/result";
+import type { FalseStart } from "../program/wrong-guess.ts";
 
 export type PartResult =
   | DecidedPart

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { gradeRun, type MetricName, PARTS } from "@gossip-glomers/engine";
+import { gradeRun, type MetricName, PARTS } from "@gossip-glomers/challenges";
+import { type InputSnapshot, snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createTempDirectory } from "../../test/utils/glomers.ts";
-import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
 import { classifyPasses, listFailures, listPasses, recordResults } from "./passed-parts.ts";
 import { createStoredLookup } from "./stored-baseline.ts";
 

@@ -12,14 +12,15 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { PART_IDS, type Subject } from "@gossip-glomers/engine";
+import { PART_IDS } from "@gossip-glomers/challenges";
+import type { Subject } from "@gossip-glomers/engine";
+import { listAliases } from "@gossip-glomers/javascript/runtimes/deno-and-bun";
+import { toProcess } from "@gossip-glomers/programs/detect-language";
+import type { InputScope } from "@gossip-glomers/programs/inputs/scope";
+import { type InputSnapshot, snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
-import type { InputScope } from "../program/inputs/scope.ts";
-import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
-import { listAliases } from "../program/runtimes/deno-and-bun.ts";
-import { toProcess } from "../program/runtimes/detect.ts";
-import { writeOutputFile } from "../store/output-files.ts";
-import { createForeignFileError } from "../store/prepare-store.ts";
+import { writeOutputFile } from "@gossip-glomers/runner/store/output-files";
+import { createForeignFileError } from "@gossip-glomers/runner/store/prepare-store";
 
 const FILE_NAME = "passed.json";
 

@@ -6,15 +6,16 @@
  * match.
  */
 import { isAbsolute, join, relative, resolve } from "node:path";
-import { OptionError, type Part } from "@gossip-glomers/engine";
+import type { Part } from "@gossip-glomers/challenges";
+import { OptionError } from "@gossip-glomers/engine";
+import { isWithin } from "@gossip-glomers/host/files/project-files";
+import { NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
+import { Folder } from "@gossip-glomers/programs/find/folder";
+import { DiskCache } from "@gossip-glomers/programs/inputs/disk-cache";
+import { snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import type { PartStatus } from "@gossip-glomers/report/terminal";
 import { listAncestors, listNames } from "@gossip-glomers/trace/file-system";
-import type { Context } from "../cli/context.ts";
-import { isWithin } from "../program/files/project-files.ts";
-import { NO_FLAGS } from "../program/find/choose-program.ts";
-import { Folder } from "../program/find/folder.ts";
-import { DiskCache } from "../program/inputs/disk-cache.ts";
-import { snapshotInputs } from "../program/inputs/snapshot.ts";
+import type { Context } from "../terminal/context.ts";
 import { chooseForParts, listAssignments, type ProgramTable } from "./assign/assign-programs.ts";
 import {
   addAliases,

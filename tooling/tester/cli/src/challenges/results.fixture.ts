@@ -1,4 +1,4 @@
-import { decide, type Evidence, PARTS, type Part } from "@gossip-glomers/engine";
+import { decide, type Evidence, PARTS, type Part } from "@gossip-glomers/challenges";
 import { type DecidedPart, EMPTY_REPORT, type Report } from "./part-result.ts";
 
 export function getPart(id: string): Part {

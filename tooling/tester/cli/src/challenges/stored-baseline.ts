@@ -1,10 +1,10 @@
 /** Finds a stored passing result of part 5b, to serve as the baseline for part 5c. */
 import { readdirSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import type { Baseline, LookUpMetrics } from "@gossip-glomers/engine";
+import type { Baseline, LookUpMetrics } from "@gossip-glomers/challenges";
+import type { InputScope } from "@gossip-glomers/programs/inputs/scope";
+import type { InputSnapshot } from "@gossip-glomers/programs/inputs/snapshot";
 import { escapeControls } from "@gossip-glomers/report/terminal";
-import type { InputScope } from "../program/inputs/scope.ts";
-import type { InputSnapshot } from "../program/inputs/snapshot.ts";
 import { isResultOf, type Pass, readPasses } from "./passed-parts.ts";
 
 interface StoredPass extends Pass {

@@ -1,18 +1,21 @@
 /** `glomers challenges`: runs the official challenges, and grades them against their limits and targets. */
 
 import { resolve } from "node:path";
+import { PARTS, withoutVirtualTargets } from "@gossip-glomers/challenges";
 import {
   clusterOptions,
   flag,
   integerFrom,
   OptionError,
   option,
-  PARTS,
   parseRunOptions,
   type Subject,
   textOption,
-  withoutVirtualTargets,
 } from "@gossip-glomers/engine";
+import { Folder } from "@gossip-glomers/programs/find/folder";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { ensureWritableFolder, findNearestExisting } from "@gossip-glomers/runner/store/output-files";
+import { prepareStore } from "@gossip-glomers/runner/store/prepare-store";
 import {
   createProgramTable,
   listAssignments,
@@ -35,18 +38,14 @@ import { printList } from "../challenges/print/print-list.ts";
 import { printOutcomes } from "../challenges/print/print-outcomes.ts";
 import { renderProgramTable } from "../challenges/print/render-program-table.ts";
 import { runPrograms } from "../challenges/run/run-programs.ts";
-import { getCliName } from "../cli/cli-name.ts";
-import { defineCommand } from "../cli/command.ts";
-import type { Context } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
-import { createProgramArgsError } from "../cli/operands.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
-import { Folder } from "../program/find/folder.ts";
-import { envOption, readProgramFlags } from "../program/find/program-options.ts";
+import { envOption, readProgramFlags } from "../program/program-options.ts";
 import { resultOptions } from "../result/options.ts";
-import { ensureWritableFolder, findNearestExisting } from "../store/output-files.ts";
-import { prepareStore } from "../store/prepare-store.ts";
+import { defineCommand } from "../terminal/command.ts";
+import type { Context } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
+import { listForwardedOptions, readForwardedArguments } from "../terminal/forwarded-options.ts";
+import { createProgramArgsError } from "../terminal/operands.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
 
 export const challenges = defineCommand({

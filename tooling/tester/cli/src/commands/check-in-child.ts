@@ -9,13 +9,13 @@
 import { fork } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { Readable, Writable } from "node:stream";
+import { chooseTighter, type MemoryLimit, type MemoryLimits } from "@gossip-glomers/runner/memory/limits";
+import { stopGuardingMemory } from "@gossip-glomers/runner/memory/memory-guard";
 import { setPipeContent } from "@gossip-glomers/trace/store";
-import type { Context, Output } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { chooseTighter, type MemoryLimit, type MemoryLimits } from "../large-history/limits.ts";
-import { stopGuardingMemory } from "../large-history/memory-guard.ts";
 import { serveOnlyTask } from "../process/child-side.ts";
 import { requestOnlyTask } from "../process/parent-side.ts";
+import type { Context, Output } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import { type CheckOptions, checkCommand } from "./check-runs.ts";
 
 /** Must be JSON-serializable. */

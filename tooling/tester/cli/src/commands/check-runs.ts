@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { render } from "@gossip-glomers/diagnostics";
 import { OptionError, WorkloadError } from "@gossip-glomers/engine/data";
 import { type CheckSettings, toJudgedRun } from "@gossip-glomers/engine/stored";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
 import {
   buildCheckRow,
   type CheckRow,
@@ -11,17 +12,16 @@ import {
   renderCheck,
   renderCheckTable,
 } from "@gossip-glomers/report/terminal";
+import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
+import { checkWithApplicableOptions } from "@gossip-glomers/runner/store/check-with-options";
+import { readCodeFile } from "@gossip-glomers/runner/store/code-file";
+import { findNewerAbortedRun, findRunsOrHistories } from "@gossip-glomers/runner/store/find-runs";
+import { resolveWorkload } from "@gossip-glomers/runner/workload/resolve-workload";
 import { getOrAdd, printExactJson, StoreError } from "@gossip-glomers/trace";
 import { isAbortedRun } from "@gossip-glomers/trace/store";
-import type { Context } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { displayPath } from "../files.ts";
-import { searchProgress } from "../run/search-progress.ts";
-import { debugCommandFor } from "../store/blame.ts";
-import { checkWithApplicableOptions } from "../store/check-with-options.ts";
-import { readCodeFile } from "../store/code-file.ts";
-import { findNewerAbortedRun, findRunsOrHistories } from "../store/find-runs.ts";
-import { resolveWorkload } from "../workload/resolve-workload.ts";
+import { searchProgress } from "../print/search-progress.ts";
+import type { Context } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 
 export interface CheckOptions {
   /** Folders of runs, folders that contain runs, and history files. */

@@ -2,10 +2,10 @@ import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { admitHistory } from "@gossip-glomers/runner/memory/admit-history";
+import type { MemoryLimits } from "@gossip-glomers/runner/memory/limits";
 import { afterAll, describe, expect, test } from "vitest";
 import { bin, createTempDirectory, environment, glomers, glomersInChild } from "../../test/utils/glomers.ts";
-import { admitHistory } from "../large-history/admit-history.ts";
-import type { MemoryLimits } from "../large-history/limits.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());

@@ -7,13 +7,13 @@
  */
 import { resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
+import { type Admission, admitHistory, refuse } from "@gossip-glomers/runner/memory/admit-history";
+import type { MemoryLimits } from "@gossip-glomers/runner/memory/limits";
+import { findRunsOrHistories } from "@gossip-glomers/runner/store/find-runs";
 import { setPipeContent } from "@gossip-glomers/trace/store";
-import type { Context } from "../cli/context.ts";
-import type { ExitCode } from "../cli/exit-code.ts";
-import { displayPath } from "../files.ts";
-import { type Admission, admitHistory, refuse } from "../large-history/admit-history.ts";
-import type { MemoryLimits } from "../large-history/limits.ts";
-import { findRunsOrHistories } from "../store/find-runs.ts";
+import type { Context } from "../terminal/context.ts";
+import type { ExitCode } from "../terminal/exit-code.ts";
 import { type CheckOptions, checkCommand } from "./check-runs.ts";
 
 export async function checkWithinMemory(

@@ -8,8 +8,8 @@ import { NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { ANY_TEXT, regex, toPattern } from "../../test/utils/wording.ts";
-import { exitCode } from "../cli/exit-code.ts";
-import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
+import { exitCode } from "../terminal/exit-code.ts";
+import { createRecordedOutput } from "../terminal/recorded-output.fixture.ts";
 import { type CheckOptions, checkCommand } from "./check-runs.ts";
 
 const MODELS = { consistencyModels: ["read-uncommitted"], availability: "total" } as const;

@@ -8,8 +8,8 @@ import {
   parseModels,
   parseWorkloadReference,
 } from "@gossip-glomers/engine/data";
-import { defineCommand } from "../cli/command.ts";
-import { findMemoryLimits } from "../large-history/limits.ts";
+import { findMemoryLimits } from "@gossip-glomers/runner/memory/limits";
+import { defineCommand } from "../terminal/command.ts";
 import type { CheckOptions } from "./check-runs.ts";
 import { checkWithinMemory } from "./check-within-memory.ts";
 

@@ -4,11 +4,11 @@ import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { flag, integerFrom, option, shellQuote } from "@gossip-glomers/engine";
 import { pluralize } from "@gossip-glomers/report";
-import { getCliName } from "../cli/cli-name.ts";
-import { defineCommand } from "../cli/command.ts";
-import { exitCode } from "../cli/exit-code.ts";
-import { findCurrentRun } from "../store/find-runs.ts";
-import { formatBytes, listRunSizes, sumBytes } from "../store/size.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { findCurrentRun } from "@gossip-glomers/runner/store/find-runs";
+import { formatBytes, listRunSizes, sumBytes } from "@gossip-glomers/runner/store/size";
+import { defineCommand } from "../terminal/command.ts";
+import { exitCode } from "../terminal/exit-code.ts";
 
 export const clean = defineCommand({
   description: "Shows how much disk space old runs use. Deletes them only with --delete.",

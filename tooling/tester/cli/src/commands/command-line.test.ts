@@ -2,10 +2,10 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { InvalidValue, type TestOptions } from "@gossip-glomers/engine";
 import { defaultRelease, type InstallRequest } from "@gossip-glomers/maelstrom";
+import type { SweepOptions } from "@gossip-glomers/runner/sweep/sweep";
 import { describe, expect, it } from "vitest";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
-import type { SweepOptions } from "../sweep/sweep.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
+import { createRecordedOutput } from "../terminal/recorded-output.fixture.ts";
 import { runProgram } from "./command-line.ts";
 
 const files: { readonly [path: string]: string } = {

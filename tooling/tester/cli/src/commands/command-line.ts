@@ -5,21 +5,21 @@
  * everything after `--` belongs to the node's program.
  */
 import { OptionError, type RawOptions } from "@gossip-glomers/engine/data";
+import { splitAtTerminator } from "@gossip-glomers/runner/split-arguments";
 import { Command as Commander, CommanderError, Option } from "commander";
-import { splitAtTerminator } from "../cli/argv.ts";
-import type { Command, CommandLine, Invocation } from "../cli/command.ts";
-import type { Context } from "../cli/context.ts";
-import { applyCliName } from "../cli/detect-cli-name.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { normalizeArguments } from "../cli/normalize-arguments.ts";
+import type { Command, CommandLine, Invocation } from "../terminal/command.ts";
+import type { Context } from "../terminal/context.ts";
+import { applyCliName } from "../terminal/detect-cli-name.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
+import { normalizeArguments } from "../terminal/normalize-arguments.ts";
 import {
   helpHint,
   readProgramOperands,
   rejectOperands,
   rejectProgramArgs,
   suggestCommand,
-} from "../cli/operands.ts";
-import { getWindowsWarning } from "../cli/windows.ts";
+} from "../terminal/operands.ts";
+import { getWindowsWarning } from "../terminal/windows.ts";
 import { type CommandEntry, commands, LAST_HEADING, programDescription, programHelp } from "./index.ts";
 
 /** Every command accepts this option, before or after its name. It affects the output, never a run. */

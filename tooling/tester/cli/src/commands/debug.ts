@@ -4,9 +4,10 @@ import { resolve } from "node:path";
 import { flag, oneOf, option, textOption } from "@gossip-glomers/engine";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { escapeControls, wrapText } from "@gossip-glomers/report/terminal";
+import { admitRun } from "@gossip-glomers/runner/memory/admit-run";
+import { findLatestRun } from "@gossip-glomers/runner/store/find-runs";
+import { resolveNamedWorkload } from "@gossip-glomers/runner/workload/named-workload";
 import { disk } from "@gossip-glomers/trace/store";
-import { defineCommand } from "../cli/command.ts";
-import { exitCode } from "../cli/exit-code.ts";
 import { DEBUGGERS, DRIVERS, defaultDebugger, terminalName } from "../debug/debuggers.ts";
 import { writeMinimalInput } from "../debug/minimal-input.ts";
 import { isBlamedByInvariant } from "../debug/recheck.ts";
@@ -14,9 +15,8 @@ import { describeAttempt, describeStopPoints } from "../debug/render.ts";
 import { reproduceMistake } from "../debug/reproduce.ts";
 import { runDebugSession } from "../debug/session.ts";
 import { requireWorkload, resolveReplayedProgram, selectTarget } from "../debug/stored-run.ts";
-import { admitRun } from "../large-history/admit-run.ts";
-import { findLatestRun } from "../store/find-runs.ts";
-import { resolveNamedWorkload } from "../workload/stored-run-option.ts";
+import { defineCommand } from "../terminal/command.ts";
+import { exitCode } from "../terminal/exit-code.ts";
 import { storedRunWorkloadOption } from "./stored-run-workload.ts";
 
 export const debug = defineCommand({

@@ -4,14 +4,14 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseTestArguments, type Server } from "@gossip-glomers/engine";
 import { readTitle } from "@gossip-glomers/report/html";
-import { getCliName } from "../cli/cli-name.ts";
-import { defineCommand } from "../cli/command.ts";
-import type { Context } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { openBrowser } from "../cli/open-browser.ts";
-import { runAndStore } from "../explain/run-and-explain.ts";
-import { createBuiltInTest } from "../run/test.ts";
-import { PAGE_FILE, writePage } from "../store/write-page.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { runAndStore } from "@gossip-glomers/runner/explain/run-and-explain";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
+import { PAGE_FILE, writePage } from "@gossip-glomers/runner/store/write-page";
+import { defineCommand } from "../terminal/command.ts";
+import type { Context } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
+import { openBrowser } from "../terminal/open-browser.ts";
 import { racyCounter, retryingBroadcast, sendOnceBroadcast } from "./demo-servers.ts";
 
 export const demo = defineCommand({

@@ -1,6 +1,7 @@
 /** `glomers doctor` and `glomers maelstrom doctor`: find missing dependencies and suggest fixes. */
 
 import { flag, textOption } from "@gossip-glomers/engine";
+import { isCommandLine } from "@gossip-glomers/host/build/command-line";
 import {
   checkMemory,
   examineMaelstrom,
@@ -9,15 +10,14 @@ import {
   realMachine,
 } from "@gossip-glomers/maelstrom";
 import { hasFailed, renderDoctor, renderDoctorJson, type Section } from "@gossip-glomers/report/terminal";
-import { getCliName } from "../cli/cli-name.ts";
-import { defineCommand } from "../cli/command.ts";
-import type { Context } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { examineCommandLine, examineFolder } from "../doctor/program.ts";
 import { examineGlomers, examineGo } from "../doctor/requirements.ts";
 import { examinePython, examineRust } from "../doctor/self-tests.ts";
 import { getHostEnvironment } from "../maelstrom/requirements.ts";
-import { isCommandLine } from "../program/command-line.ts";
+import { defineCommand } from "../terminal/command.ts";
+import type { Context } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 
 const doctorOptions = {
   bin: textOption(

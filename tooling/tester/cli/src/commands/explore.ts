@@ -9,15 +9,15 @@ import {
   repeated,
   textOption,
 } from "@gossip-glomers/engine";
-import { defineCommand } from "../cli/command.ts";
-import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
-import { exploreAndReport } from "../explore/explore-and-report.ts";
-import { defaultScript } from "../explore/operations.ts";
-import { withProjectModule, withProjectWorkload } from "../program/find/project-defaults.ts";
-import { createProgram } from "../program/program.ts";
+import { createProgram } from "@gossip-glomers/programs/program";
+import { defaultScript } from "@gossip-glomers/runner/explore/operations";
+import { resolveWorkload } from "@gossip-glomers/runner/workload/resolve-workload";
+import { exploreAndReport } from "../print/explore-and-report.ts";
+import { withProjectModule, withProjectWorkload } from "../program/project-defaults.ts";
 import { toSurroundings } from "../program/surroundings.ts";
-import { workloadOption } from "../sweep/shared-options.ts";
-import { resolveWorkload } from "../workload/resolve-workload.ts";
+import { defineCommand } from "../terminal/command.ts";
+import { listForwardedOptions, readForwardedArguments } from "../terminal/forwarded-options.ts";
+import { workloadOption } from "../terminal/sweep-options.ts";
 
 const command = defineCommand({
   description:

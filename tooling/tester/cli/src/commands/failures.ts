@@ -1,9 +1,9 @@
 /** `glomers failures`: summarises the failures of one or more sweeps as Markdown. */
 
 import { resolve } from "node:path";
-import { defineCommand } from "../cli/command.ts";
-import { exitCode } from "../cli/exit-code.ts";
-import { summarizeFailures } from "../sweep/failure-summary.ts";
+import { summarizeFailures } from "../print/failure-summary.ts";
+import { defineCommand } from "../terminal/command.ts";
+import { exitCode } from "../terminal/exit-code.ts";
 
 export const failures = defineCommand({
   description:

@@ -1,5 +1,5 @@
 /** The list of commands, in the order of the help. All except `check` are loaded on demand. */
-import type { Command } from "../cli/command.ts";
+import type { Command } from "../terminal/command.ts";
 import { check } from "./check.ts";
 
 export type CommandEntry = SingleCommand | CommandGroup;

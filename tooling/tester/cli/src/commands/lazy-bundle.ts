@@ -3,7 +3,7 @@
  * so that the bundler makes one chunk of it: many small chunks would slow down every other command.
  */
 
-export { writePage } from "../store/write-page.ts";
+export { writePage } from "@gossip-glomers/runner/store/write-page";
 export { serveRounds } from "../watch/serve-rounds.ts";
 export { challenges } from "./challenges.ts";
 export { clean } from "./clean.ts";

@@ -1,10 +1,10 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { workloadNames } from "@gossip-glomers/engine";
+import { identifyTemplate } from "@gossip-glomers/programs/find/discovery/template";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, glomers } from "../../test/utils/glomers.ts";
 import { exercises } from "../new/exercises.ts";
-import { identifyTemplate } from "../program/find/discovery/template.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());

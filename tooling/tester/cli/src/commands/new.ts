@@ -2,17 +2,22 @@
 
 import { basename } from "node:path";
 import { flag, OptionError, oneOf, option, workloadNames } from "@gossip-glomers/engine";
+import { detectNodeVersion } from "@gossip-glomers/javascript/node-version";
+import {
+  type Language,
+  type LanguageName,
+  languageNames,
+  type TemplateName,
+} from "@gossip-glomers/programs/templates";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { buildLoopCommand, findFirstPart } from "../challenges/course/next-step.ts";
 import { namePart, offerTask, renderGoal } from "../challenges/print/render-task.ts";
-import { getCliName } from "../cli/cli-name.ts";
-import { defineCommand } from "../cli/command.ts";
-import { getCliNameIn } from "../cli/detect-cli-name.ts";
-import { exitCode } from "../cli/exit-code.ts";
 import { exercises } from "../new/exercises.ts";
-import { detectNodeVersion } from "../new/node-version.ts";
 import { planProject, resolveLanguage } from "../new/project.ts";
-import { type Language, type LanguageName, languageNames, type TemplateName } from "../new/template-names.ts";
 import { writeProject } from "../new/write-project.ts";
+import { defineCommand } from "../terminal/command.ts";
+import { getCliNameIn } from "../terminal/detect-cli-name.ts";
+import { exitCode } from "../terminal/exit-code.ts";
 
 const LIBRARY_ADVICE = `The playground and the write-ups use the glomers library, whose API differs from this template's.
 To use it, pass --library instead of --lang ts. There is nothing to install.`;

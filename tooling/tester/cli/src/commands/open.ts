@@ -4,15 +4,15 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";
 import { readJudgedRun } from "@gossip-glomers/engine/stored";
+import { admitRun, measureRun } from "@gossip-glomers/runner/memory/admit-run";
+import { toBrowserUrl } from "@gossip-glomers/runner/store/browser-url";
+import { findLatestRun } from "@gossip-glomers/runner/store/find-runs";
+import { isPageOutdated, PAGE_FILE, writePage } from "@gossip-glomers/runner/store/write-page";
+import { resolveNamedWorkload } from "@gossip-glomers/runner/workload/named-workload";
 import { disk } from "@gossip-glomers/trace/store";
-import { defineCommand } from "../cli/command.ts";
-import { exitCode } from "../cli/exit-code.ts";
-import { openBrowser } from "../cli/open-browser.ts";
-import { admitRun, measureRun } from "../large-history/admit-run.ts";
-import { toBrowserUrl } from "../store/browser.ts";
-import { findLatestRun } from "../store/find-runs.ts";
-import { isPageOutdated, PAGE_FILE, writePage } from "../store/write-page.ts";
-import { resolveNamedWorkload } from "../workload/stored-run-option.ts";
+import { defineCommand } from "../terminal/command.ts";
+import { exitCode } from "../terminal/exit-code.ts";
+import { openBrowser } from "../terminal/open-browser.ts";
 import { storedRunWorkloadOption } from "./stored-run-workload.ts";
 
 export const open = defineCommand({

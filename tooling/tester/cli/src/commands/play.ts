@@ -2,14 +2,15 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { OptionError, oneOf, option, PARTS, readSubject, textOption } from "@gossip-glomers/engine";
+import { PARTS } from "@gossip-glomers/challenges";
+import { OptionError, oneOf, option, readSubject, textOption } from "@gossip-glomers/engine";
+import { getTestArguments, getWorkload } from "@gossip-glomers/runner/parts/part-options";
 import { selectParts } from "../challenges/assign/solutions.ts";
-import { getTestArguments, getWorkload } from "../challenges/part-options.ts";
-import { defineCommand } from "../cli/command.ts";
-import { exitCode } from "../cli/exit-code.ts";
-import { openBrowser } from "../cli/open-browser.ts";
 import { portOption, serveUntilAborted } from "../serve/http.ts";
 import { ProgramRunner } from "../serve/program-runner.ts";
+import { defineCommand } from "../terminal/command.ts";
+import { exitCode } from "../terminal/exit-code.ts";
+import { openBrowser } from "../terminal/open-browser.ts";
 
 export const play = defineCommand({
   description:

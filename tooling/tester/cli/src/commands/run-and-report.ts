@@ -1,11 +1,11 @@
 /** Runs a command line, and writes machine-readable results if the command supports them. */
 
-import { splitAtTerminator } from "../cli/argv.ts";
-import type { Context, Output } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { splitAtTerminator } from "@gossip-glomers/runner/split-arguments";
 import { NO_RESULT_YET, readResultRequest, readRowsFile } from "../result/options.ts";
 import type { ResultReporter } from "../result/reporter.ts";
 import { writeSetupRow } from "../result/rows-file.ts";
+import type { Context, Output } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import { runProgram } from "./command-line.ts";
 
 /**

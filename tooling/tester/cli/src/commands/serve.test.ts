@@ -1,8 +1,8 @@
 import { get } from "node:http";
 import { networkInterfaces, tmpdir } from "node:os";
 import { expect, test } from "vitest";
-import { Interruption } from "../cli/interruption.ts";
-import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
+import { Interruption } from "../terminal/interruption.ts";
+import { createRecordedOutput } from "../terminal/recorded-output.fixture.ts";
 import { serveCommand } from "./serve.ts";
 
 const localAddresses = Object.values(networkInterfaces()).flatMap((addresses = []) =>

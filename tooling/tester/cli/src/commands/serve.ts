@@ -4,10 +4,10 @@ import { existsSync } from "node:fs";
 import { BlockList, isIP, isIPv6 } from "node:net";
 import { resolve } from "node:path";
 import { textOption } from "@gossip-glomers/engine";
-import { defineCommand } from "../cli/command.ts";
-import type { Context } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { LOOPBACK_HOSTS, portOption, serveUntilAborted, toUrlHost } from "../serve/http.ts";
+import { defineCommand } from "../terminal/command.ts";
+import type { Context } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 
 export interface ServeOptions {
   /** Relative to the working directory. */

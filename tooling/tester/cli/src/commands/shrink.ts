@@ -2,21 +2,21 @@
 
 import { resolve } from "node:path";
 import { OptionError, option, positiveNumber, selectWorkload, textOption } from "@gossip-glomers/engine";
-import { defineCommand } from "../cli/command.ts";
-import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
-import { runTest } from "../explain/run-and-explain.ts";
-import { admitRun } from "../large-history/admit-run.ts";
+import { createProgram } from "@gossip-glomers/programs/program";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { admitRun } from "@gossip-glomers/runner/memory/admit-run";
+import { chooseBudget, REAL_TIME_SECONDS } from "@gossip-glomers/runner/shrink/budget";
+import { reproduceFailure } from "@gossip-glomers/runner/shrink/reproduce";
+import { leadsWith } from "@gossip-glomers/runner/shrink/same-failure";
+import { findStoredCase, loadStoredCase, readLeadingError } from "@gossip-glomers/runner/shrink/stored-case";
+import { findLatestRun } from "@gossip-glomers/runner/store/find-runs";
+import { loadInvariants } from "@gossip-glomers/runner/workload/load-invariants";
+import { resolveNamedWorkload } from "@gossip-glomers/runner/workload/named-workload";
+import { announceFailure, SHRINKING } from "../print/progress.ts";
 import { shrinkAndReport } from "../print/shrink-and-report.ts";
-import { createProgram } from "../program/program.ts";
 import { toSurroundings } from "../program/surroundings.ts";
-import { announceFailure, SHRINKING } from "../run/progress.ts";
-import { chooseBudget, REAL_TIME_SECONDS } from "../shrink/budget.ts";
-import { reproduceFailure } from "../shrink/reproduce.ts";
-import { leadsWith } from "../shrink/same-failure.ts";
-import { findStoredCase, loadStoredCase, readLeadingError } from "../shrink/stored-case.ts";
-import { findLatestRun } from "../store/find-runs.ts";
-import { loadInvariants } from "../workload/load-invariants.ts";
-import { resolveNamedWorkload } from "../workload/stored-run-option.ts";
+import { defineCommand } from "../terminal/command.ts";
+import { exitCode, exitCodeForOutcome } from "../terminal/exit-code.ts";
 import { storedRunWorkloadOption } from "./stored-run-workload.ts";
 
 export const shrink = defineCommand({

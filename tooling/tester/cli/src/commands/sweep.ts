@@ -13,20 +13,20 @@ import {
   positiveNumber,
   textOption,
 } from "@gossip-glomers/engine";
+import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
+import { REAL_TIME_SECONDS } from "@gossip-glomers/runner/shrink/budget";
+import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "@gossip-glomers/runner/sweep/swarm";
+import type { Shard, SweepOptions } from "@gossip-glomers/runner/sweep/sweep";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator/vocabulary";
-import { defineCommand } from "../cli/command.ts";
-import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
+import { sweepAndReport } from "../print/sweep-and-report.ts";
 import { announceProgram } from "../program/describe-program.ts";
-import type { ChosenProgram } from "../program/find/choose-program.ts";
-import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
-import { withProjectWorkload } from "../program/find/project-defaults.ts";
+import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
+import { withProjectWorkload } from "../program/project-defaults.ts";
 import { resolveWithProgress } from "../program/show-build.ts";
 import { resultOptions } from "../result/options.ts";
-import { REAL_TIME_SECONDS } from "../shrink/budget.ts";
-import { workloadOption } from "../sweep/shared-options.ts";
-import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";
-import type { Shard, SweepOptions } from "../sweep/sweep.ts";
-import { sweepAndReport } from "../sweep/sweep-and-report.ts";
+import { defineCommand } from "../terminal/command.ts";
+import { listForwardedOptions, readForwardedArguments } from "../terminal/forwarded-options.ts";
+import { workloadOption } from "../terminal/sweep-options.ts";
 
 /**
  * A sweep can afford far fewer runs in real time (`bin`) than in virtual time (`module`), so the real-time

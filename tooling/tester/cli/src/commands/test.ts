@@ -21,34 +21,34 @@ import {
   type Workload,
   withoutOptions,
 } from "@gossip-glomers/engine";
+import { toProcess } from "@gossip-glomers/programs/detect-language";
+import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
 import { hasBriefReport } from "@gossip-glomers/report/terminal";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { runAndStore } from "@gossip-glomers/runner/explain/run-and-explain";
+import { describeTest } from "@gossip-glomers/runner/result/describe-run";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
+import { isPreemptible, type Test } from "@gossip-glomers/runner/run/test";
+import { prepareStore } from "@gossip-glomers/runner/store/prepare-store";
+import { warnOfLargeStore } from "@gossip-glomers/runner/store/size";
+import { loadInvariants } from "@gossip-glomers/runner/workload/load-invariants";
+import { resolveWorkload } from "@gossip-glomers/runner/workload/resolve-workload";
 import { seconds } from "@gossip-glomers/simulator";
-import { getCliName } from "../cli/cli-name.ts";
-import { defineCommand } from "../cli/command.ts";
-import type { Context } from "../cli/context.ts";
-import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
-import { runAndStore } from "../explain/run-and-explain.ts";
+import { createEventLogger } from "../print/event-logger.ts";
+import { printRun } from "../print/print-run.ts";
+import { announceFailure, createProgressObserver, SEEKING_CAUSE, SHRINKING } from "../print/progress.ts";
+import { searchProgress } from "../print/search-progress.ts";
 import { announceProgram, toResultProgram } from "../program/describe-program.ts";
-import type { ChosenProgram } from "../program/find/choose-program.ts";
-import { nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
-import { withProjectWorkload } from "../program/find/project-defaults.ts";
-import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/find/wrong-guess.ts";
-import { toProcess } from "../program/runtimes/detect.ts";
+import { nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
+import { withProjectWorkload } from "../program/project-defaults.ts";
 import { resolveWithProgress } from "../program/show-build.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
-import { describeTest } from "../result/describe-run.ts";
+import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/wrong-guess.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
-import { createEventLogger } from "../run/event-logger.ts";
-import { printRun } from "../run/print-run.ts";
-import { announceFailure, createProgressObserver, SEEKING_CAUSE, SHRINKING } from "../run/progress.ts";
-import type { CompletedRun } from "../run/run-test.ts";
-import { searchProgress } from "../run/search-progress.ts";
-import { isPreemptible, type Test } from "../run/test.ts";
-import { prepareStore } from "../store/prepare-store.ts";
-import { warnOfLargeStore } from "../store/size.ts";
+import { defineCommand } from "../terminal/command.ts";
+import type { Context } from "../terminal/context.ts";
+import { type ExitCode, exitCode, exitCodeForOutcome } from "../terminal/exit-code.ts";
 import { watchAndTest } from "../watch/watch.ts";
-import { loadInvariants } from "../workload/load-invariants.ts";
-import { resolveWorkload } from "../workload/resolve-workload.ts";
 
 interface TestCommandOptions extends TestOptions {
   /** The workload, if a file defines it. */

@@ -15,9 +15,9 @@ import {
   workloadReferences,
 } from "@gossip-glomers/protocol/internal/reference";
 import { wrapText } from "@gossip-glomers/report/terminal";
-import { getCliName } from "../cli/cli-name.ts";
-import { defineCommand } from "../cli/command.ts";
-import { exitCode } from "../cli/exit-code.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { defineCommand } from "../terminal/command.ts";
+import { exitCode } from "../terminal/exit-code.ts";
 
 const SERVICES: ReadonlyMap<string, Reference> = new Map(Object.entries(serviceReferences));
 const WORKLOADS: ReadonlyMap<string, Reference> = new Map(Object.entries(workloadReferences));

@@ -17,7 +17,7 @@ import { basename, join } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { OptionError } from "@gossip-glomers/engine";
-import type { Output } from "../cli/context.ts";
+import type { Output } from "../terminal/context.ts";
 
 export const DEBUGGERS = ["pdb", "node", "gdb", "lldb", "dlv", "attach"] as const;
 

@@ -19,8 +19,8 @@
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { judgeRun, parseRunOptions } from "@gossip-glomers/engine";
 import type { CheckedRun } from "@gossip-glomers/engine/stored";
+import { findFindingFor } from "@gossip-glomers/runner/store/blame";
 import { type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
-import { findFindingFor } from "../store/blame.ts";
 import type { MockPeers } from "./mock-peers.ts";
 import { recomputeOperations } from "./recompute-operations.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";

@@ -1,7 +1,7 @@
 import { type Finding, plainStory, type StoryStep } from "@gossip-glomers/diagnostics";
+import { findBlamedNode, findFindingFor } from "@gossip-glomers/runner/store/blame";
 import type { ExactRecord, TraceEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
-import { findBlamedNode, findFindingFor } from "../store/blame.ts";
 import { findReplayTarget } from "./replay-target.ts";
 
 const phrase = { id: "run-incomplete", params: {} } as const;

@@ -1,10 +1,10 @@
 /** Starts a program as a process, and replays a node's transcript to it in real time. */
 
+import { type Executable, toHostOptions } from "@gossip-glomers/host/build/executable";
+import { enterScratchFolders } from "@gossip-glomers/programs/scratch-folders";
 import { type HostedNode, Random, SimulatedNetwork } from "@gossip-glomers/simulator";
 import { ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
 import type { Nanoseconds, TraceEvent } from "@gossip-glomers/trace";
-import { type Executable, toHostOptions } from "../program/executable.ts";
-import { enterScratchFolders } from "../program/scratch-folders.ts";
 import { MockPeers } from "./mock-peers.ts";
 import { type Input, type TranscriptLine, toOutput } from "./transcript.ts";
 

@@ -6,8 +6,8 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import type { CheckedRun } from "@gossip-glomers/engine/stored";
-import type { Context } from "../cli/context.ts";
-import type { Executable } from "../program/executable.ts";
+import type { Executable } from "@gossip-glomers/host/build/executable";
+import type { Context } from "../terminal/context.ts";
 import type { MockPeers } from "./mock-peers.ts";
 import { type Reproduction, recheckReplay } from "./recheck.ts";
 import { replay } from "./replay.ts";

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Executable } from "@gossip-glomers/host/build/executable";
 import { quoteLine } from "@gossip-glomers/report/terminal";
-import type { Context } from "../cli/context.ts";
-import type { Executable } from "../program/executable.ts";
+import type { Context } from "../terminal/context.ts";
 import { type DebuggerDriver, type DebugTarget, environmentWithHooks } from "./debuggers.ts";
 import { replay } from "./replay.ts";
 import type { ReplayTarget } from "./replay-target.ts";

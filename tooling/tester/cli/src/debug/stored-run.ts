@@ -17,16 +17,16 @@ import {
   type RecordedOptions,
   toJudgedRun,
 } from "@gossip-glomers/engine/stored";
-import { isGoProgram } from "@gossip-glomers/host/node";
-import { splitAtTerminator } from "../cli/argv.ts";
-import { getCliName } from "../cli/cli-name.ts";
-import type { Context } from "../cli/context.ts";
-import type { Executable } from "../program/executable.ts";
-import { inProjectCopy } from "../program/project-copy.ts";
-import { resolveExecutable } from "../program/resolve-executable.ts";
-import { detectLanguage } from "../program/runtimes/detect.ts";
-import { shortenReplayCommand } from "../shrink/script-file.ts";
-import { findBlamedNode } from "../store/blame.ts";
+import { isGoProgram } from "@gossip-glomers/go/build/target";
+import type { Executable } from "@gossip-glomers/host/build/executable";
+import { detectLanguage } from "@gossip-glomers/programs/detect-language";
+import { inProjectCopy } from "@gossip-glomers/programs/project-copy";
+import { resolveExecutable } from "@gossip-glomers/programs/resolve-executable";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { shortenReplayCommand } from "@gossip-glomers/runner/shrink/script-file";
+import { splitAtTerminator } from "@gossip-glomers/runner/split-arguments";
+import { findBlamedNode } from "@gossip-glomers/runner/store/blame";
+import type { Context } from "../terminal/context.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
 
 /** If the run did not record its options, these are the nodes that its clients used. */

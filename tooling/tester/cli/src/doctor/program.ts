@@ -1,15 +1,17 @@
 /** Checks the program that the other commands would test here, without building or starting it. */
-import { OptionError, PARTS } from "@gossip-glomers/engine";
+
+import { PARTS } from "@gossip-glomers/challenges";
+import { OptionError } from "@gossip-glomers/engine";
 import { type Finding, failed, ok, warning } from "@gossip-glomers/maelstrom";
+import { NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
+import { findPathError } from "@gossip-glomers/programs/find/config/entry-path";
+import { Folder } from "@gossip-glomers/programs/find/folder";
+import { resolveExecutable } from "@gossip-glomers/programs/resolve-executable";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { chooseForParts, listAssignments, listOpenQuestions } from "../challenges/assign/assign-programs.ts";
 import { isInWorkspace } from "../challenges/assign/solutions.ts";
-import { getCliName } from "../cli/cli-name.ts";
-import type { Context } from "../cli/context.ts";
 import { describeProgram } from "../program/describe-program.ts";
-import { NO_FLAGS } from "../program/find/choose-program.ts";
-import { findPathError } from "../program/find/config/entry-path.ts";
-import { Folder } from "../program/find/folder.ts";
-import { resolveExecutable } from "../program/resolve-executable.ts";
+import type { Context } from "../terminal/context.ts";
 
 /**
  * Returns a finding for each program that `glomers challenges` would run. Adds a warning if some parts have

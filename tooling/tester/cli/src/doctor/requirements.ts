@@ -1,6 +1,6 @@
 /** Checks the requirements of `glomers` itself: a recent version of Node, two writable folders, and perhaps Go. */
 
-import { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "@gossip-glomers/host/node";
+import { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "@gossip-glomers/go/build/toolchain";
 import { type Finding, failed, type Machine, ok, warning } from "@gossip-glomers/maelstrom";
 import manifest from "../../package.json" with { type: "json" };
 

@@ -4,12 +4,12 @@
  */
 import { findRealTimeNeed } from "@gossip-glomers/engine";
 import { type Finding, ok, warning } from "@gossip-glomers/maelstrom";
-import { getWorkerOptions } from "../program/resolve-subject.ts";
-import { createSelfTestRunner } from "../program/self-test.ts";
+import { getWorkerOptions } from "@gossip-glomers/programs/resolve-subject";
+import { createSelfTestRunner } from "@gossip-glomers/programs/self-test";
 
 export function examinePython(directory: string): Promise<Finding> {
   return examineLanguage("Python", "a node that uses python3 cannot run in virtual time", async () => {
-    const { assertRunnerWorks, buildSelfTest } = await import("@gossip-glomers/host/python/build/self-test");
+    const { assertRunnerWorks, buildSelfTest } = await import("@gossip-glomers/python/build/self-test");
     const program = await buildSelfTest(directory);
     await assertRunnerWorks(program, createSelfTestRunner(getWorkerOptions(directory)));
     return program.version;
@@ -18,7 +18,7 @@ export function examinePython(directory: string): Promise<Finding> {
 
 export function examineRust(directory: string): Promise<Finding> {
   return examineLanguage("Rust", "a node in Rust cannot run in virtual time", async () => {
-    const { findToolchain, prepareShim } = await import("@gossip-glomers/host/rust/build/build");
+    const { findToolchain, prepareShim } = await import("@gossip-glomers/rust/build/build");
     const toolchain = await findToolchain("/");
     await prepareShim(toolchain, createSelfTestRunner(getWorkerOptions(directory)));
     return toolchain.version;

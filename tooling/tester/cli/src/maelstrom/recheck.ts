@@ -8,12 +8,12 @@ import {
   isAboutRun,
   toJudgedRun,
 } from "@gossip-glomers/engine/stored";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
 import { readRunLog } from "@gossip-glomers/maelstrom";
 import { renderCheck, renderStderr } from "@gossip-glomers/report/terminal";
+import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
 import { StoreError, type TestCrash } from "@gossip-glomers/trace";
 import { disk, readNodeLogs } from "@gossip-glomers/trace/store";
-import { displayPath } from "../files.ts";
-import { debugCommandFor } from "../store/blame.ts";
 
 export type Recheck = CheckedFolder | UncheckedFolder;
 

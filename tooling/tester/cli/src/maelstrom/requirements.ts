@@ -8,8 +8,8 @@ import {
   locateMaelstrom,
   realMachine,
 } from "@gossip-glomers/maelstrom";
-import { getCliName } from "../cli/cli-name.ts";
-import type { Context } from "../cli/context.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import type { Context } from "../terminal/context.ts";
 
 /** Returns the process settings that we need to locate the Maelstrom installation. */
 export function getHostEnvironment({ directory, env }: Pick<Context, "directory" | "env">): HostEnvironment {

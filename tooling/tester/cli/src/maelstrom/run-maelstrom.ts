@@ -1,7 +1,8 @@
 /** Runs `maelstrom test` once, follows its progress, and finds the runs that it stored. */
 import { mkdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { ANY_NODE, type MachineLoad } from "@gossip-glomers/engine/data";
+import { ANY_NODE } from "@gossip-glomers/challenges";
+import type { MachineLoad } from "@gossip-glomers/engine/data";
 import {
   type CommandLine,
   type Installation,
@@ -13,8 +14,8 @@ import {
   prepareWorkingFolder,
   StageWatch,
 } from "@gossip-glomers/maelstrom";
+import { LoadMonitor } from "@gossip-glomers/runner/run/machine-load";
 import { adoptGroup, killGroup, signalGroup } from "@gossip-glomers/simulator/node";
-import { LoadMonitor } from "../run/machine-load.ts";
 import { TailBuffer } from "../tail-buffer.ts";
 
 const PROGRESS_INTERVAL_MS = 250;

@@ -11,29 +11,28 @@ import {
   examineLoad,
   excuseStart,
   getFirstConditions,
-  type MachineLoad,
   type Part,
   PROBLEMS_BY_STATUS,
   readSigns,
   type Settlement,
-  toStatus,
-} from "@gossip-glomers/engine";
+} from "@gossip-glomers/challenges";
+import { type MachineLoad, toStatus } from "@gossip-glomers/engine";
 import { readSettings } from "@gossip-glomers/engine/stored";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
 import { LaunchError } from "@gossip-glomers/maelstrom";
 import { describeNarrowPass } from "@gossip-glomers/report/terminal";
-import { getTestArguments, listNodes } from "../challenges/part-options.ts";
+import { describeRepeatAlone, makeAttempts, type Repeat } from "@gossip-glomers/runner/parts/make-attempts";
+import { getTestArguments, listNodes } from "@gossip-glomers/runner/parts/part-options";
 import {
   createErrorResult,
   type DecidedPart,
   EMPTY_REPORT,
   type PartResult,
 } from "../challenges/part-result.ts";
-import { describeRepeatAlone, makeAttempts, type Repeat } from "../challenges/run/make-attempts.ts";
 import type { PartSlot } from "../challenges/run/schedule-parts.ts";
 import { describeShortfall, keepUnrepeated } from "../challenges/run/unrepeated-failures.ts";
 import { addWarning } from "../challenges/run/warnings.ts";
-import type { Context } from "../cli/context.ts";
-import { displayPath } from "../files.ts";
+import type { Context } from "../terminal/context.ts";
 import { listRunWarnings, type Recheck, recheck, renderRecheck } from "./recheck.ts";
 import { getHostEnvironment, requireMaelstrom } from "./requirements.ts";
 import { type MaelstromResult, runMaelstrom } from "./run-maelstrom.ts";

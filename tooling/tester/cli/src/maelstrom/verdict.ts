@@ -3,10 +3,10 @@
 import type { Validity } from "@gossip-glomers/checkers";
 import { describeCrash } from "@gossip-glomers/engine/stored";
 import type { LaunchExit } from "@gossip-glomers/maelstrom";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { type Datum, type DatumRecord, isRecord, printEdn, type TestCrash } from "@gossip-glomers/trace";
 import picocolors from "picocolors";
-import { getCliName } from "../cli/cli-name.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import type { Recheck } from "./recheck.ts";
 import type { MaelstromResult } from "./run-maelstrom.ts";
 

@@ -2,9 +2,10 @@
  * Renders the node for `glomers new --empty`: one handler per request type, each with an example request and
  * reply. Handlers return error 10, "not supported", until the user implements them.
  */
+
+import type { TemplateName } from "@gossip-glomers/programs/templates";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { type Field, REQUESTS, type Request } from "./requests.ts";
-import type { TemplateName } from "./template-names.ts";
 
 type RenderNode = (title: string, requests: readonly Request[], workload: WorkloadName) => string;
 

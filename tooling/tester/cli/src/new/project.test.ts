@@ -1,6 +1,6 @@
+import { languageNames } from "@gossip-glomers/programs/templates";
 import { expect, test } from "vitest";
 import { planProject, resolveLanguage } from "./project.ts";
-import { languageNames } from "./template-names.ts";
 
 const getTestCommand = (
   language: Parameters<typeof resolveLanguage>[0],

@@ -3,15 +3,21 @@
  * a small Maelstrom library with its guide, and a first test. The README's commands, an empty node and the
  * comment on the services are generated.
  */
-import { getOfficialOptions, PARTS, shellQuote } from "@gossip-glomers/engine";
+import { getOfficialOptions, PARTS } from "@gossip-glomers/challenges";
+import { shellQuote } from "@gossip-glomers/engine";
+import { stripsTypes } from "@gossip-glomers/javascript/node-version";
+import {
+  getTemplate,
+  type Language,
+  LIBRARY_PACKAGES,
+  type TemplateName,
+} from "@gossip-glomers/programs/templates";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import { buildSweepCommand, SWEEP_OFFER } from "../cli/sweep-offer.ts";
+import { buildSweepCommand, SWEEP_OFFER } from "../terminal/sweep-offer.ts";
 import { renderEmptyNode } from "./empty-node.ts";
 import { exercises } from "./exercises.ts";
 import { buildMaelstromCommand, LIBRARY_BUILD_OUTPUT, NPM_BUILD_COMMAND } from "./maelstrom-commands.ts";
-import { stripsTypes } from "./node-version.ts";
 import { renderServiceComment, SERVICE_OF_WORKLOAD } from "./service-comment.ts";
-import { getTemplate, type Language, LIBRARY_PACKAGES, type TemplateName } from "./template-names.ts";
 
 /** The libraries go in both folders, as if `npm install` had copied them from `vendor` to `node_modules`. */
 const PACKAGE_FOLDERS = ["vendor", "node_modules/@gossip-glomers"];

@@ -1,7 +1,7 @@
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";
-import type { Context } from "../cli/context.ts";
+import type { Context } from "../terminal/context.ts";
 import type { FilePart, Project } from "./project.ts";
 
 /**

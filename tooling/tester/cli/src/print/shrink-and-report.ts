@@ -1,20 +1,20 @@
 import { expandAroundSubject, isUnexplained, phrase, render } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
-import { getCliName } from "../cli/cli-name.ts";
-import type { Context } from "../cli/context.ts";
-import { shrinkFailure } from "../explain/shrink-failure.ts";
-import { displayPath } from "../files.ts";
-import { listFaultNames, selectUnofficial } from "../run/fault-options.ts";
-import { printRun } from "../run/print-run.ts";
-import type { StoredRun } from "../run/run-and-store.ts";
-import type { CompletedRun } from "../run/run-test.ts";
-import type { Budget } from "../shrink/budget.ts";
-import { describeProgress } from "../shrink/describe-progress.ts";
-import { offerSnippet } from "../shrink/offer-snippet.ts";
-import { describeRegressionTest } from "../shrink/regression-test.ts";
-import { quoteScript, shortenReplayCommand } from "../shrink/script-file.ts";
-import { FINAL_REPEATS } from "../shrink/shrink.ts";
-import { measure } from "../shrink/size.ts";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { shrinkFailure } from "@gossip-glomers/runner/explain/shrink-failure";
+import { listFaultNames, selectUnofficial } from "@gossip-glomers/runner/run/fault-options";
+import type { StoredRun } from "@gossip-glomers/runner/run/run-and-store";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
+import type { Budget } from "@gossip-glomers/runner/shrink/budget";
+import { offerSnippet } from "@gossip-glomers/runner/shrink/offer-snippet";
+import { describeRegressionTest } from "@gossip-glomers/runner/shrink/regression-test";
+import { quoteScript, shortenReplayCommand } from "@gossip-glomers/runner/shrink/script-file";
+import { FINAL_REPEATS } from "@gossip-glomers/runner/shrink/shrink";
+import { measure } from "@gossip-glomers/runner/shrink/size";
+import type { Context } from "../terminal/context.ts";
+import { printRun } from "./print-run.ts";
+import { describeProgress } from "./shrink-text.ts";
 
 /** If the budget runs out, the report suggests multiplying it by this factor. */
 const BUDGET_GROWTH = 10;

@@ -1,8 +1,8 @@
 /** The child's side of `protocol.ts`. */
 import { once } from "node:events";
 import { OptionError } from "@gossip-glomers/engine/data";
-import { exitCode } from "../cli/exit-code.ts";
-import type { Interruption } from "../cli/interruption.ts";
+import { exitCode } from "../terminal/exit-code.ts";
+import type { Interruption } from "../terminal/interruption.ts";
 import type { ChildMessage, TaskMessage } from "./protocol.ts";
 
 /** Returns null if the parent has disconnected, or the signal is aborted first. */

@@ -1,7 +1,7 @@
 /** The parent's side of `protocol.ts`. */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { forwardInterruption, type Interruption } from "../cli/interruption.ts";
+import { forwardInterruption, type Interruption } from "../terminal/interruption.ts";
 import type { ChildMessage, TaskMessage } from "./protocol.ts";
 
 interface Exit {

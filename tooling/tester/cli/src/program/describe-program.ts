@@ -1,11 +1,11 @@
 /** Says which program was chosen, and why. */
 import { basename } from "node:path";
 import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
+import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
+import { CONFIG_FILE } from "@gossip-glomers/programs/find/config/config";
+import type { Evidence } from "@gossip-glomers/programs/find/discovery/rank-programs";
 import type { ResultProgram } from "@gossip-glomers/report/terminal";
-import type { Context } from "../cli/context.ts";
-import type { ChosenProgram } from "./find/choose-program.ts";
-import { CONFIG_FILE } from "./find/config/config.ts";
-import type { Evidence } from "./find/discovery/rank-programs.ts";
+import type { Context } from "../terminal/context.ts";
 
 /** Returns the options that name the program, such as `--bin 'python3 main.py' -- -v`. */
 export function formatSubject(subject: Subject): string {

@@ -1,7 +1,7 @@
-import type { Context } from "../cli/context.ts";
-import type { ChosenProgram } from "./find/choose-program.ts";
-import { type BuiltProgram, resolveProgram } from "./resolve-program.ts";
-import type { BuildControls } from "./run-build.ts";
+import type { BuildControls } from "@gossip-glomers/host/build/run-build";
+import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
+import { type BuiltProgram, resolveProgram } from "@gossip-glomers/programs/resolve-program";
+import type { Context } from "../terminal/context.ts";
 import { toSurroundings } from "./surroundings.ts";
 
 const TERMINAL_INTERVAL_MS = 1_000;

@@ -1,7 +1,8 @@
 /** Prints the notes and warnings that arise while a program is built and loaded. */
+
+import type { Notify } from "@gossip-glomers/programs/resolve-subject";
 import { escapeControls } from "@gossip-glomers/report/terminal";
-import type { Output } from "../cli/context.ts";
-import type { Notify } from "./resolve-subject.ts";
+import type { Output } from "../terminal/context.ts";
 
 export const notifyOnStderr: Notify = (kind, text) => {
   // Print progress only to a terminal, so that logs do not depend on the machine's speed.

@@ -4,9 +4,9 @@
  */
 import { relative, resolve } from "node:path";
 import { type Subject, shellQuote } from "@gossip-glomers/engine";
-import { getCliName } from "../cli/cli-name.ts";
-import type { Context } from "../cli/context.ts";
-import { LANGUAGES } from "./runtimes/detect.ts";
+import { LANGUAGES } from "@gossip-glomers/programs/detect-language";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import type { Context } from "../terminal/context.ts";
 
 export const REAL_TIME_NOTE =
   "The test ran in virtual time, where code runs instantly, so latencies may be higher in real time (--bin).";

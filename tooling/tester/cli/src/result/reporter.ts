@@ -18,9 +18,9 @@ import {
   renderResultJson,
   type TestResult,
 } from "@gossip-glomers/report/terminal";
-import type { Context } from "../cli/context.ts";
-import { exitCode } from "../cli/exit-code.ts";
-import { createLocationResolver } from "./locate.ts";
+import { createLocationResolver } from "@gossip-glomers/runner/result/locate";
+import type { Context } from "../terminal/context.ts";
+import { exitCode } from "../terminal/exit-code.ts";
 import { NO_RESULT_YET, type ResultRequest } from "./options.ts";
 
 /** With these options there is no final result to report. */

@@ -1,6 +1,6 @@
 /** Keeps the file of `maelstrom challenges --json` from showing only passes after the command has failed. */
 import { OptionError } from "@gossip-glomers/engine/data";
-import { prepareOutputFile, writeOutputFile } from "../store/output-files.ts";
+import { prepareOutputFile, writeOutputFile } from "@gossip-glomers/runner/store/output-files";
 
 /** Replaces the file's rows with a single row named `setup`, which gives the reason. */
 export function writeSetupRow(path: string, reason: string, directory: string): void {

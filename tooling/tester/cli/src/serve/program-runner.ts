@@ -9,16 +9,16 @@ import {
   type TestOptions,
 } from "@gossip-glomers/engine";
 import { printTrace } from "@gossip-glomers/engine/stored";
+import { InputWatcher } from "@gossip-glomers/programs/inputs/input-watcher";
+import { findInputScope } from "@gossip-glomers/programs/inputs/scope";
+import { createProgram, type Program } from "@gossip-glomers/programs/program";
+import type { ResolvedSubject } from "@gossip-glomers/programs/resolved-subject";
 import { buildPageData } from "@gossip-glomers/report";
 import { createStoppedRun, evaluateLimits, type RunResponse } from "@gossip-glomers/report/play";
-import { getCliName } from "../cli/cli-name.ts";
-import { runTest } from "../explain/run-and-explain.ts";
-import { InputWatcher } from "../program/inputs/input-watcher.ts";
-import { findInputScope } from "../program/inputs/scope.ts";
-import { createProgram, type Program } from "../program/program.ts";
-import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
 import { notifyOnStderr } from "../program/surroundings.ts";
-import { createBuiltInTest } from "../run/test.ts";
 
 export interface RunRequest {
   /** The options of `glomers test` as one line, without `--bin` or `--module`. */

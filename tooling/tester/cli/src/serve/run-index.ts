@@ -1,10 +1,10 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { type RunSummary, readTitle } from "@gossip-glomers/report/html";
+import { findCurrentRun } from "@gossip-glomers/runner/store/find-runs";
+import { isPageOutdated, PAGE_FILE } from "@gossip-glomers/runner/store/write-page";
 import { readBytes, readHead } from "@gossip-glomers/trace/file-system";
 import { findRuns } from "@gossip-glomers/trace/store";
-import { findCurrentRun } from "../store/find-runs.ts";
-import { isPageOutdated, PAGE_FILE } from "../store/write-page.ts";
 
 /**
  * Assume that a run was killed if its history has not grown for this long. This must exceed the 10 s recovery

@@ -9,8 +9,8 @@ import { createServer, type Server } from "node:http";
 import { join } from "node:path";
 import { hasFormerDefaults, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { renderRunList, renderRunRows } from "@gossip-glomers/report/html";
+import { isPageOutdated, PAGE_FILE, renderRunPage } from "@gossip-glomers/runner/store/write-page";
 import { disk } from "@gossip-glomers/trace/store";
-import { isPageOutdated, PAGE_FILE, renderRunPage } from "../store/write-page.ts";
 import { isAllowedHost, respond } from "./http.ts";
 import { RunIndex } from "./run-index.ts";
 

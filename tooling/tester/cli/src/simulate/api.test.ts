@@ -1,7 +1,7 @@
 /** api.ts may import only published packages, so it repeats the engine's types. The typecheck runs these tests. */
 import type * as engine from "@gossip-glomers/engine";
+import type { SweepFault } from "@gossip-glomers/runner/sweep/swarm";
 import { expectTypeOf, test } from "vitest";
-import type { SweepFault } from "../sweep/swarm.ts";
 import type * as api from "./api.ts";
 
 type ObservationOf<Invariants extends engine.Invariants> = Parameters<ReturnType<Invariants[string]>>[0];

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describeOptionWarnings, render } from "@gossip-glomers/diagnostics";
 import { hasOperations, shellQuote } from "@gossip-glomers/engine";
-import { getUserDirectory } from "@gossip-glomers/host/node";
+import { getUserDirectory } from "@gossip-glomers/host/worker/scratch-directory";
 import {
   createStyle,
   escapeControls,
@@ -15,15 +15,15 @@ import {
   renderSetupCode,
   withExecutedLines,
 } from "@gossip-glomers/report/terminal";
+import { saveSendingFiles } from "@gossip-glomers/runner/explain/save-code";
+import { failureCause } from "@gossip-glomers/runner/run/cause";
+import { isExcused } from "@gossip-glomers/runner/run/real-modules";
+import { storeRun } from "@gossip-glomers/runner/run/run-and-store";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
+import { readCodeFile } from "@gossip-glomers/runner/store/code-file";
 import { type RunCode, runOfEvents } from "@gossip-glomers/trace";
 import manifest from "../../package.json" with { type: "json" };
-import { detectCliName } from "../cli/detect-cli-name.ts";
-import { failureCause } from "../run/cause.ts";
-import { isExcused } from "../run/real-modules.ts";
-import { storeRun } from "../run/run-and-store.ts";
-import type { CompletedRun } from "../run/run-test.ts";
-import { saveSendingFiles } from "../run/save-code.ts";
-import { readCodeFile } from "../store/code-file.ts";
+import { detectCliName } from "../terminal/detect-cli-name.ts";
 import { WORKLOAD_PLACEHOLDER } from "./plan.ts";
 
 const INVARIANTS_PLACEHOLDER = "./INVARIANTS";

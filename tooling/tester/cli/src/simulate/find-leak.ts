@@ -1,6 +1,7 @@
 /** Detects a server function that starts real I/O or a real timer, neither of which follows virtual time. */
 import { asyncWrapProviders, createHook } from "node:async_hooks";
-import { createErrorLocator, type SourceRoot } from "@gossip-glomers/host/node";
+import { createErrorLocator } from "@gossip-glomers/javascript/server/error-locator";
+import type { SourceRoot } from "@gossip-glomers/javascript/server/sender-locator";
 import { currentNode } from "@gossip-glomers/simulator/node";
 import type { SourceLocation } from "@gossip-glomers/trace";
 

@@ -2,10 +2,10 @@
 
 import { inspect } from "node:util";
 import { hasOperations } from "@gossip-glomers/engine";
-import { getUserDirectory } from "@gossip-glomers/host/node";
+import { getUserDirectory } from "@gossip-glomers/host/worker/scratch-directory";
 import { isRpcError } from "@gossip-glomers/protocol";
-import { explainFailure } from "../explain/explain-failure.ts";
-import { runForVerdict } from "../run/run-test.ts";
+import { explainFailure } from "@gossip-glomers/runner/explain/explain-failure";
+import { runForVerdict } from "@gossip-glomers/runner/run/run-test";
 import type { Server } from "./api.ts";
 import { createSimulationError, tryToStore } from "./failure.ts";
 import { findLeak, type Leak } from "./find-leak.ts";

@@ -1,15 +1,15 @@
 import { pathToFileURL } from "node:url";
 import { runInNewContext } from "node:vm";
+import { withVirtualTimeDefaults } from "@gossip-glomers/challenges";
 import {
   DEFAULT_KEY_COUNT,
   parseTestArguments,
   shellQuote,
   splitShellWords,
   type TestOptions,
-  withVirtualTimeDefaults,
 } from "@gossip-glomers/engine";
+import { renderSnippet } from "@gossip-glomers/runner/shrink/simulate-snippet";
 import { expect, test } from "vitest";
-import { renderSnippet } from "../shrink/simulate-snippet.ts";
 import { toModuleFile } from "./module-runner.ts";
 import { type Plan, planRuns } from "./plan.ts";
 

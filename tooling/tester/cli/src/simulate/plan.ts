@@ -10,11 +10,11 @@ import {
   type Workload,
   workloadNames,
 } from "@gossip-glomers/engine";
+import { SWEEP_FAULTS, Swarm, type SweepRange } from "@gossip-glomers/runner/sweep/swarm";
+import { assertInvariants } from "@gossip-glomers/runner/workload/load-invariants";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
 import { hideSecrets, splitQuotedCommand } from "@gossip-glomers/trace";
 import { listSecrets } from "@gossip-glomers/trace/store";
-import { SWEEP_FAULTS, Swarm, type SweepRange } from "../sweep/swarm.ts";
-import { assertInvariants } from "../workload/load-invariants.ts";
 import type * as api from "./api.ts";
 
 type Options = api.SimulateOptions<api.AnyWorkload>;

@@ -1,6 +1,6 @@
+import type { CompletedRun, RunControls } from "@gossip-glomers/runner/run/run-test";
+import type { Test } from "@gossip-glomers/runner/run/test";
 import type { Run } from "@gossip-glomers/trace";
-import type { CompletedRun, RunControls } from "../run/run-test.ts";
-import type { Test } from "../run/test.ts";
 
 /** The part of `simulate` that differs between a module and a function. */
 export interface Runner {

@@ -1,15 +1,15 @@
 /** `simulate`: a sweep that users call from their own tests, with a module or a `server` function. */
 
-import "../abort-signal-any.ts";
-import { hasEndedInStorm } from "@gossip-glomers/engine";
-import { getUserDirectory, returnToUserDirectory } from "@gossip-glomers/host/node";
+import "@gossip-glomers/runner/abort-signal-any";
+import { hasEndedInStorm } from "@gossip-glomers/challenges";
+import { getUserDirectory, returnToUserDirectory } from "@gossip-glomers/host/worker/scratch-directory";
 import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
+import { failureCause } from "@gossip-glomers/runner/run/cause";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
+import { loadInvariants } from "@gossip-glomers/runner/workload/load-invariants";
 import { redirectBuiltins } from "@gossip-glomers/simulator/node";
 import { hasUnsimulatedPowerLoss } from "@gossip-glomers/trace";
-import { failureCause } from "../run/cause.ts";
-import { createEventLogger } from "../run/event-logger.ts";
-import type { CompletedRun } from "../run/run-test.ts";
-import { loadInvariants } from "../workload/load-invariants.ts";
+import { createEventLogger } from "../print/event-logger.ts";
 import type * as api from "./api.ts";
 import { appendSeed } from "./failure.ts";
 import { createFunctionRunner } from "./function-runner.ts";

@@ -1,6 +1,7 @@
 /** Converts a run to the public types of api.ts, which use plain JSON and milliseconds. */
 
-import { type RunResult, readReportedMetrics } from "@gossip-glomers/engine";
+import { readReportedMetrics } from "@gossip-glomers/challenges";
+import type { RunResult } from "@gossip-glomers/engine";
 import { type Datum, type Operation, type Run, roundedJson, wireJson } from "@gossip-glomers/trace";
 import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "./api.ts";
 import type { RunWarning } from "./warnings.ts";

@@ -6,11 +6,11 @@
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
-import type { Context } from "../cli/context.ts";
-import { exitCode } from "../cli/exit-code.ts";
-import { forwardInterruption } from "../cli/interruption.ts";
 import { requestTask } from "../process/parent-side.ts";
 import { RUNNER_FLAG } from "../process/protocol.ts";
+import type { Context } from "../terminal/context.ts";
+import { exitCode } from "../terminal/exit-code.ts";
+import { forwardInterruption } from "../terminal/interruption.ts";
 import type { RoundEnd, RoundTask, RunnerNote } from "./serve-rounds.ts";
 
 export interface RoundResult extends Pick<RoundEnd, "code" | "reportedPartId"> {

@@ -1,9 +1,9 @@
 /** The runner process for watch mode. It repeats one command whenever its parent requests a round. */
 
-import type { Context, Output } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { WatchSession } from "../cli/watch-session.ts";
 import { interruptOnDisconnect, receiveTask, sendToParent } from "../process/child-side.ts";
+import type { Context, Output } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
+import { WatchSession } from "../terminal/watch-session.ts";
 
 /**
  * Replace a runner that uses more memory than this, because a long run can leave hundreds of megabytes

@@ -6,12 +6,12 @@
 
 import { resolve } from "node:path";
 import type { Subject, TestOptions } from "@gossip-glomers/engine";
-import type { Context } from "../cli/context.ts";
-import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { displayPath } from "../files.ts";
-import { CONFIG_FILE } from "../program/find/config/config.ts";
-import { InputWatcher, type WatchedState } from "../program/inputs/input-watcher.ts";
-import { findInputScope } from "../program/inputs/scope.ts";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
+import { CONFIG_FILE } from "@gossip-glomers/programs/find/config/config";
+import { InputWatcher, type WatchedState } from "@gossip-glomers/programs/inputs/input-watcher";
+import { findInputScope } from "@gossip-glomers/programs/inputs/scope";
+import type { Context } from "../terminal/context.ts";
+import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import { OwnRuns } from "./own-runs.ts";
 import { type RoundResult, Runner } from "./runner.ts";
 

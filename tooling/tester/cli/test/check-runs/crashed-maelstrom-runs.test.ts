@@ -10,14 +10,14 @@ import { copyFolder } from "@gossip-glomers/config/stray-files";
 import type { Phrase } from "@gossip-glomers/diagnostics";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { NO_OVERRIDES, readJudgedRun } from "@gossip-glomers/engine/stored";
+import { findLatestRun } from "@gossip-glomers/runner/store/find-runs";
+import { renderRunPage } from "@gossip-glomers/runner/store/write-page";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { disk } from "@gossip-glomers/trace/store";
 import { describe, expect, test } from "vitest";
-import { createRecordedOutput } from "../../src/cli/recorded-output.fixture.ts";
 import { checkCommand } from "../../src/commands/check-runs.ts";
-import { findLatestRun } from "../../src/store/find-runs.ts";
-import { renderRunPage } from "../../src/store/write-page.ts";
+import { createRecordedOutput } from "../../src/terminal/recorded-output.fixture.ts";
 import { ANY_NUMBER, ANY_TEXT, ANY_TIME, ANY_WORD, expectShown, regex, toPattern } from "../utils/wording.ts";
 
 const RUNS = join(import.meta.dirname, "crashed-maelstrom-runs");

@@ -3,8 +3,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
-import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { GO_FIXTURES } from "@gossip-glomers/go/testing/fixtures";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { describe, expect, test } from "vitest";
 import { glomers, spawnGlomers, useTempDirectories } from "../utils/glomers.ts";
 import { JAVASCRIPT_PROGRAMS, SERVER_MODULES, testOneJudge } from "../utils/same-verdict-live-and-stored.ts";

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { appendFileSync, cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { expect, it } from "vitest";
 import { createFolder, createTemplate, ECHO, glomers, WRONG_ECHO, writeFiles } from "../utils/built-cli.ts";
+import { canTest } from "../utils/languages.ts";
 
 it("a copy that passes does not replace a template's broken node", () => {
   const folder = createTemplate("--lang js -w broadcast --empty");

@@ -1,12 +1,12 @@
 /** A learner's additions to a template's folder change neither the program that is tested nor the verdict. */
 import { cpSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { extname, join } from "node:path";
-import { canTest } from "@gossip-glomers/host/testing/languages";
+import { MAX_FOLDERS } from "@gossip-glomers/host/files/project-files";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { beforeAll, describe, expect, it } from "vitest";
-import { MAX_FOLDERS } from "../../src/program/files/project-files.ts";
 import { useDebianCrates } from "../utils/debian-crates.ts";
 import { glomers, glomersWithEnv, useTempDirectories } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 
 const createDirectory = useTempDirectories();
 

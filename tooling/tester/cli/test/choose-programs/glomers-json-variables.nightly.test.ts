@@ -1,5 +1,5 @@
 /** Tests environment variables in `glomers.json` entries. These cases need a compiler or real time. */
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { describe, expect, it } from "vitest";
 import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { createRepository, env } from "../utils/glomers-json.ts";

@@ -2,11 +2,11 @@
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
+import { MAX_SOURCES } from "@gossip-glomers/programs/files/large-project";
+import { InputWatcher } from "@gossip-glomers/programs/inputs/input-watcher";
+import { findInputScope } from "@gossip-glomers/programs/inputs/scope";
 import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, vi } from "vitest";
-import { MAX_SOURCES } from "../../src/program/files/large-project.ts";
-import { InputWatcher } from "../../src/program/inputs/input-watcher.ts";
-import { findInputScope } from "../../src/program/inputs/scope.ts";
 import { glomers } from "../utils/glomers.ts";
 
 const FOLDER_COUNT = 30;

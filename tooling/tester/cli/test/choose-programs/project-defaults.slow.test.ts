@@ -1,12 +1,12 @@
 /** The workload, program and run that the commands use if the user names none. */
 import { join } from "node:path";
 import { workloadNames } from "@gossip-glomers/engine";
+import { languageNames } from "@gossip-glomers/programs/templates";
 import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { createRecordedOutput } from "../../src/cli/recorded-output.fixture.ts";
 import { runProgram } from "../../src/commands/command-line.ts";
-import { languageNames } from "../../src/new/template-names.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
+import { createRecordedOutput } from "../../src/terminal/recorded-output.fixture.ts";
 import { environment, glomers } from "../utils/glomers.ts";
 
 async function createNode(options: string, edits: Files = {}): Promise<string> {

@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { workloadNames } from "@gossip-glomers/engine";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, environment, fixture, glomers } from "../utils/glomers.ts";
 import { runNew } from "../utils/new-projects.ts";

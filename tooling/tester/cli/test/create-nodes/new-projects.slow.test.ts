@@ -5,11 +5,11 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { workloadNames } from "@gossip-glomers/engine";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
-import { canTest } from "@gossip-glomers/host/testing/languages";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, fixture, glomers } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 import { RECENT_METHODS, runNew } from "../utils/new-projects.ts";
 
 const run = promisify(execFile);

@@ -4,8 +4,8 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { workloadNames } from "@gossip-glomers/engine";
+import { LANGUAGES, languageNames } from "@gossip-glomers/programs/templates";
 import { afterAll, describe, expect, it } from "vitest";
-import { LANGUAGES, languageNames } from "../../src/new/template-names.ts";
 import { createTempDirectory } from "../utils/glomers.ts";
 import {
   BUILD_TIMEOUT_MS,

@@ -1,6 +1,7 @@
 /** The libraries of the templates that need no compiler. */
+
+import { languageNames } from "@gossip-glomers/programs/templates";
 import { afterAll } from "vitest";
-import { languageNames } from "../../src/new/template-names.ts";
 import { createTempDirectory } from "../utils/glomers.ts";
 import { COMPILED_LANGUAGES, testConversations } from "../utils/template-libraries.ts";
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { type Bug, SCRIPT_ARGS, SYSTEMS, writeSystem } from "../../bench/system-bugs.ts";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { type CliResult, glomers, useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();

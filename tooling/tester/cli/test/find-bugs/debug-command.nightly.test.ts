@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { listPythons } from "@gossip-glomers/host/testing/python";
+import { listPythons } from "@gossip-glomers/python/testing/python";
 import { afterAll, describe, expect, it } from "vitest";
 import {
   bin,

@@ -1,9 +1,9 @@
 /** The example Raft as a program, in a long sweep. */
 import { join } from "node:path";
+import { SWEEP_FAULTS } from "@gossip-glomers/runner/sweep/swarm";
 import { expect, test } from "vitest";
 import { RAFT_FOLDER } from "../../bench/raft-bugs.ts";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { SWEEP_FAULTS } from "../../src/sweep/swarm.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();

@@ -1,13 +1,13 @@
 /** The example Raft as a program, and the bugs that the benchmark plants in it. */
 import { join } from "node:path";
 import { parseTestArguments } from "@gossip-glomers/engine";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
+import { withScript } from "@gossip-glomers/runner/shrink/changes";
+import { extractScript, getRun } from "@gossip-glomers/runner/shrink/extract-script";
 import { expect, test } from "vitest";
 import { plantBug, RAFT_BUGS } from "../../bench/raft-bugs.ts";
-import { runTest } from "../../src/explain/run-and-explain.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
-import { withScript } from "../../src/shrink/changes.ts";
-import { extractScript, getRun } from "../../src/shrink/extract-script.ts";
 import { useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();

@@ -1,7 +1,7 @@
 /** Tests `glomers explore --budget`. The budget is measured in real time. */
 
 import { expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, useTempDirectories, variant } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();

@@ -2,8 +2,8 @@
 
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { describeResult } from "../../src/explore/explore-and-report.ts";
+import { describeResult } from "../../src/print/explore-and-report.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { fixture, glomers, useTempDirectories, variant } from "../utils/glomers.ts";
 import { ANY_NUMBER, toPattern } from "../utils/wording.ts";
 

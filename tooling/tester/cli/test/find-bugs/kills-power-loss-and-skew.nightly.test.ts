@@ -2,14 +2,14 @@
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTestArguments, splitShellWords, toTestArguments } from "@gossip-glomers/engine";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
+import { showsSameFailure } from "@gossip-glomers/runner/shrink/same-failure";
+import { simplify } from "@gossip-glomers/runner/shrink/simplify";
+import { Trials } from "@gossip-glomers/runner/shrink/trials";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { runTest } from "../../src/explain/run-and-explain.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
-import { showsSameFailure } from "../../src/shrink/same-failure.ts";
-import { simplify } from "../../src/shrink/simplify.ts";
-import { Trials } from "../../src/shrink/trials.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
 import { SMALL_RUNS, STORE } from "../utils/wal-store.ts";
 import { ANY_TIME, expectShown, readFindings, toPattern } from "../utils/wording.ts";

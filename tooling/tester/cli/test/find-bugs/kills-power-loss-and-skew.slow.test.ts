@@ -2,7 +2,7 @@
 
 import { splitShellWords } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
 import { SMALL_RUNS, STORE } from "../utils/wal-store.ts";
 

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
 import { toPattern } from "../utils/wording.ts";
 

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
 import type { SimulateOptions } from "../../src/simulate/api.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { fixture, glomers } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
 

@@ -6,7 +6,7 @@ import { join, matchesGlob } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
 import { configDefaults } from "vitest/config";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import {
   environment,
   fixture,

@@ -1,19 +1,19 @@
 /** The shrinker pins the network, so that an edit does not change the fates of other messages. */
 import { parseTestArguments, type TestOptions, toTestArguments } from "@gossip-glomers/engine";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
+import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { type CompletedRun, runForVerdict } from "@gossip-glomers/runner/run/run-test";
+import { createBuiltInTest, vary } from "@gossip-glomers/runner/run/test";
+import { getScript, withScript } from "@gossip-glomers/runner/shrink/changes";
+import { extractScript, getRun } from "@gossip-glomers/runner/shrink/extract-script";
+import { pinArrivals, pinDraws } from "@gossip-glomers/runner/shrink/pin-network";
+import { showsSameFailure } from "@gossip-glomers/runner/shrink/same-failure";
+import { shrink } from "@gossip-glomers/runner/shrink/shrink";
+import { Trials } from "@gossip-glomers/runner/shrink/trials";
 import { involvesClient, listFaults, type Run } from "@gossip-glomers/trace";
 import fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
-import { runTest } from "../../src/explain/run-and-explain.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import type { TestSubject } from "../../src/program/resolved-subject.ts";
-import { type CompletedRun, runForVerdict } from "../../src/run/run-test.ts";
-import { createBuiltInTest, vary } from "../../src/run/test.ts";
-import { getScript, withScript } from "../../src/shrink/changes.ts";
-import { extractScript, getRun } from "../../src/shrink/extract-script.ts";
-import { pinArrivals, pinDraws } from "../../src/shrink/pin-network.ts";
-import { showsSameFailure } from "../../src/shrink/same-failure.ts";
-import { shrink } from "../../src/shrink/shrink.ts";
-import { Trials } from "../../src/shrink/trials.ts";
 import { fixture } from "../utils/glomers.ts";
 
 /** Describes when each message between nodes was sent after the first second, and when it arrived. */

@@ -1,7 +1,7 @@
 /** The shrinking at the end of a sweep must make each seeded bug small. */
 
 import { expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, useTempDirectories, variant } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();

@@ -3,23 +3,23 @@
  * pattern can be chosen.
  */
 import { formatScript, parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
+import { countLines, getScript, withScript } from "@gossip-glomers/runner/shrink/changes";
+import { listOperationRemovals, listWitnessEdits } from "@gossip-glomers/runner/shrink/edits";
+import { getRun } from "@gossip-glomers/runner/shrink/extract-script";
+import { listFinalPhaseEdits } from "@gossip-glomers/runner/shrink/final-operations";
+import { narrowFaults } from "@gossip-glomers/runner/shrink/narrow-faults";
+import { listNeighbourEdits } from "@gossip-glomers/runner/shrink/neighbours";
+import { showsSameFailure } from "@gossip-glomers/runner/shrink/same-failure";
+import { Search } from "@gossip-glomers/runner/shrink/search";
+import { simplify } from "@gossip-glomers/runner/shrink/simplify";
+import { measureRun } from "@gossip-glomers/runner/shrink/size";
+import { findSmallFailures } from "@gossip-glomers/runner/shrink/small-runs";
+import { Trials } from "@gossip-glomers/runner/shrink/trials";
 import { involvesClient, type Run } from "@gossip-glomers/trace";
 import { expect, test, vi } from "vitest";
-import { runTest } from "../../src/explain/run-and-explain.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
-import { countLines, getScript, withScript } from "../../src/shrink/changes.ts";
-import { listOperationRemovals, listWitnessEdits } from "../../src/shrink/edits.ts";
-import { getRun } from "../../src/shrink/extract-script.ts";
-import { listFinalPhaseEdits } from "../../src/shrink/final-operations.ts";
-import { narrowFaults } from "../../src/shrink/narrow-faults.ts";
-import { listNeighbourEdits } from "../../src/shrink/neighbours.ts";
-import { showsSameFailure } from "../../src/shrink/same-failure.ts";
-import { Search } from "../../src/shrink/search.ts";
-import { simplify } from "../../src/shrink/simplify.ts";
-import { measureRun } from "../../src/shrink/size.ts";
-import { findSmallFailures } from "../../src/shrink/small-runs.ts";
-import { Trials } from "../../src/shrink/trials.ts";
 import { fixture } from "../utils/glomers.ts";
 
 const SEND_ONCE = ["-w", "broadcast", "--module", fixture("send-once.mjs"), "--node-count", "2"];

@@ -1,6 +1,6 @@
 /** A run that leaves nothing to check neither passes nor fails a sweep. */
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers } from "../utils/glomers.ts";
 import { createLibraryProject } from "../utils/simulate-projects.ts";
 

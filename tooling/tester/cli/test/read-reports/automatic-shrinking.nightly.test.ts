@@ -7,11 +7,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTestArguments } from "@gossip-glomers/engine";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
+import { Trials } from "@gossip-glomers/runner/shrink/trials";
 import { afterAll, expect, test } from "vitest";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { SHRINKING } from "../../src/run/progress.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
-import { Trials } from "../../src/shrink/trials.ts";
+import { SHRINKING } from "../../src/print/progress.ts";
 import { PROGRAM } from "../utils/automatic-shrinking.ts";
 import {
   createTempDirectory,

@@ -3,16 +3,16 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseTestArguments } from "@gossip-glomers/engine";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
 import { readTitle } from "@gossip-glomers/report/html";
 import { describeShrunkRun } from "@gossip-glomers/report/terminal";
+import { explainFailure } from "@gossip-glomers/runner/explain/explain-failure";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
+import { Trials } from "@gossip-glomers/runner/shrink/trials";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { afterAll, expect, test, vi } from "vitest";
-import { explainFailure } from "../../src/explain/explain-failure.ts";
-import { runTest } from "../../src/explain/run-and-explain.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { SHRINKING } from "../../src/run/progress.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
-import { Trials } from "../../src/shrink/trials.ts";
+import { SHRINKING } from "../../src/print/progress.ts";
 import { COUNTER, PROGRAM } from "../utils/automatic-shrinking.ts";
 import {
   createTempDirectory,

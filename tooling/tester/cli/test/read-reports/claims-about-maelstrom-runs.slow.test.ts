@@ -14,13 +14,13 @@ import { chooseDecoder, STORIES, verifyFindings } from "@gossip-glomers/diagnost
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { workloadNames } from "@gossip-glomers/engine/data";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
+import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
 import { isUnanswered, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { runTest } from "../../src/explain/run-and-explain.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import type { TestSubject } from "../../src/program/resolved-subject.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
 import { fixture } from "../utils/glomers.ts";
 import {
   applyRealTiming,

@@ -1,8 +1,8 @@
 /** A listing shows concurrent code as it ran, and explains how one handler interfered with another. */
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
-import { findPythonOrWarn } from "@gossip-glomers/host/testing/python";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
+import { findPythonOrWarn } from "@gossip-glomers/python/testing/python";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
 import { fixture, glomers, glomersAtSmallTerminal, SMALL_TERMINAL } from "../utils/glomers.ts";

@@ -9,7 +9,7 @@ import { phrase } from "@gossip-glomers/diagnostics";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { describe, expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers } from "../utils/glomers.ts";
 import { ANY_NUMBER, ANY_WORD, readFindings, regex } from "../utils/wording.ts";
 

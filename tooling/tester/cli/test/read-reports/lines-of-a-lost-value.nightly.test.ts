@@ -1,5 +1,5 @@
 /** The lines of Go that a report lists for a lost value. Each test compiles a program of its own. */
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { expect, test } from "vitest";
 import {
   CUT_OFF,

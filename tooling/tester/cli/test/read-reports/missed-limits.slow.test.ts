@@ -1,7 +1,7 @@
 /** Tests a valid run that uses an official challenge's options but exceeds the challenge's limits. */
 
+import type { MetricName } from "@gossip-glomers/challenges";
 import { phrase } from "@gossip-glomers/diagnostics";
-import type { MetricName } from "@gossip-glomers/engine";
 import { describeMissedLimits } from "@gossip-glomers/report/terminal";
 import { expect, it, onTestFinished } from "vitest";
 import { getPart } from "../../src/challenges/results.fixture.ts";

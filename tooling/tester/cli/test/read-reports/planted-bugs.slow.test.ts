@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test, vi } from "vitest";
 import * as challengeReports from "../../src/challenges/run/render-failure.ts";
-import * as testReports from "../../src/run/print-run.ts";
+import * as testReports from "../../src/print/print-run.ts";
 import { fixture, glomersAtSmallTerminal, SMALL_TERMINAL } from "../utils/glomers.ts";
 import { script } from "../utils/lines-of-a-lost-value.ts";
 import { omitListing } from "../utils/one-screen.ts";

@@ -4,9 +4,9 @@ import { closeSync, constants, openSync, readFileSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { Interruption } from "../../src/cli/interruption.ts";
 import { NO_RESULT_YET } from "../../src/result/options.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
+import { Interruption } from "../../src/terminal/interruption.ts";
 import {
   type CliResult,
   environment,

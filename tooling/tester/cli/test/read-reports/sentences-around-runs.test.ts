@@ -6,10 +6,10 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import { writePartFile } from "@gossip-glomers/runner/store/part-file";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { writePartFile } from "../../src/store/part-file.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";
 import { fixture, glomers, glomersInstalledIn } from "../utils/glomers.ts";
 

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { useDebianCrates } from "../utils/debian-crates.ts";
 import { readFailedRun } from "../utils/extra-tests.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "../utils/glomers.ts";

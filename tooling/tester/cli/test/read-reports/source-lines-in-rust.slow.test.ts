@@ -2,11 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { readCodeFile } from "@gossip-glomers/runner/store/code-file";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { hasPlace, type SourceLocation } from "@gossip-glomers/trace";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { readCodeFile } from "../../src/store/code-file.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "../utils/glomers.ts";
 import { isSupported, listSenders, locate } from "../utils/rust-programs.ts";
 import { verifyPrintedReports } from "../utils/verify-printed-reports.ts";

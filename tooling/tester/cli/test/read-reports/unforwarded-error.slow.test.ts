@@ -1,7 +1,7 @@
 import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { createTestDirectory, glomers } from "../utils/glomers.ts";
 
 test.each([

@@ -1,12 +1,12 @@
 /** A failure is announced before the reruns that explain it, and an interruption of those does not lose it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import * as sourceLines from "@gossip-glomers/runner/explain/source-lines";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { Interruption } from "../../src/cli/interruption.ts";
-import * as sourceLines from "../../src/explain/source-lines.ts";
-import { SEEKING_CAUSE, SHRINKING } from "../../src/run/progress.ts";
+import { SEEKING_CAUSE, SHRINKING } from "../../src/print/progress.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
+import { Interruption } from "../../src/terminal/interruption.ts";
 import { fixture, glomers, glomersWithInterruption, spawnGlomers } from "../utils/glomers.ts";
 
 /** Loses a value if its gossip is dropped. If the gossip arrives, as in a rerun without faults, it hangs. */

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers } from "../utils/glomers.ts";
 import { readFindings } from "../utils/wording.ts";
 

@@ -1,6 +1,6 @@
 /** Shrinking a stored run must preserve its `--even-turns` setting. */
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { copyRun, findDebugArguments } from "../utils/client-turns.ts";
 import { fixture, glomers } from "../utils/glomers.ts";
 

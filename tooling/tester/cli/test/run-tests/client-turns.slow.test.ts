@@ -5,7 +5,7 @@ import { phrase, render } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { describe, expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { copyRun, findDebugArguments } from "../utils/client-turns.ts";
 import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
 

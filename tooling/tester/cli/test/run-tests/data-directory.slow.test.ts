@@ -1,7 +1,7 @@
 /** The files of nodes in virtual time. */
 import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
 import { toPattern } from "../utils/wording.ts";
 

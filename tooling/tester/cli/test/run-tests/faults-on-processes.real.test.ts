@@ -1,6 +1,6 @@
 /** Faults that Maelstrom does not have, on real processes. */
 import { describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { fixture, glomers, scriptOperations, useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();

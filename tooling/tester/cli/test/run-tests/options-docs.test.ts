@@ -3,8 +3,8 @@
  * the page with `npx vitest run test/run-tests/options-docs.test.ts -u`.
  */
 import { expect, it } from "vitest";
-import { createRecordedOutput } from "../../src/cli/recorded-output.fixture.ts";
 import { runProgram } from "../../src/commands/command-line.ts";
+import { createRecordedOutput } from "../../src/terminal/recorded-output.fixture.ts";
 
 async function readHelp(command: string): Promise<readonly string[]> {
   const output = { ...createRecordedOutput(), columns: 10_000 };

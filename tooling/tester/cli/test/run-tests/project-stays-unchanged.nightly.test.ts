@@ -3,7 +3,7 @@ import { chmodSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { createUserProject, listSuccesses, PROGRAMS, RUBY_NODE } from "../utils/destructive-nodes.ts";
 import { glomersInChild, readStoredText, scriptOperations } from "../utils/glomers.ts";
 

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test, vi } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { createUserProject, listSuccesses, PROGRAMS, SHELL_VARIABLES } from "../utils/destructive-nodes.ts";
 import { readStoredText } from "../utils/glomers.ts";
 

@@ -1,6 +1,6 @@
 /** The built bundle, on the real clock. */
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { fixture, glomersInChild, scriptOperations, useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();

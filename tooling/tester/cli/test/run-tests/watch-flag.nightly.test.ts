@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { SHRINKING } from "../../src/run/progress.ts";
+import { SHRINKING } from "../../src/print/progress.ts";
 import { createTempDirectory, fixture, spawnGlomers, waitFor } from "../utils/glomers.ts";
 
 it("comes to rest although the node writes a file beside itself, and still notices an edit of it", async () => {

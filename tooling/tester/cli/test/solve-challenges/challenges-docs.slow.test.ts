@@ -1,6 +1,6 @@
 /** These tests are fast. They are in the slow tier so that editing the docs does not rerun the quick tier. */
 import { readFileSync } from "node:fs";
-import { ATTEMPT_TABLE, PARTS } from "@gossip-glomers/engine/data";
+import { ATTEMPT_TABLE, PARTS } from "@gossip-glomers/challenges";
 import { expect, it } from "vitest";
 
 const page = readFileSync(new URL("../../../../../docs/reference/challenges.md", import.meta.url), "utf8");

@@ -1,9 +1,10 @@
 /** Recording executed lines takes a second run, which is wasted unless the report lists them. */
+
+import { planRuns } from "@gossip-glomers/challenges";
 import { explainRequirementViolation } from "@gossip-glomers/diagnostics";
-import { planRuns } from "@gossip-glomers/engine";
+import { saveCode } from "@gossip-glomers/runner/explain/save-code";
 import { isBetweenNodes } from "@gossip-glomers/trace";
 import { assert, expect, onTestFinished, test, vi } from "vitest";
-import { saveCode } from "../../src/run/save-code.ts";
 import { createPart, execute } from "../utils/extra-tests.ts";
 import { useTempDirectories } from "../utils/glomers.ts";
 

@@ -5,13 +5,13 @@
 
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Overlap } from "@gossip-glomers/engine";
-import { planRuns } from "@gossip-glomers/engine";
+import type { Overlap } from "@gossip-glomers/challenges";
+import { planRuns } from "@gossip-glomers/challenges";
+import type { Executor } from "@gossip-glomers/runner/parts/create-executor";
+import { loadStoredCase } from "@gossip-glomers/runner/shrink/stored-case";
 import { afterAll, describe, expect, it } from "vitest";
 import { getPart } from "../../src/challenges/results.fixture.ts";
-import type { Executor } from "../../src/challenges/run/create-executor.ts";
 import { keepReplacedRuns } from "../../src/challenges/run/unrepeated-failures.ts";
-import { loadStoredCase } from "../../src/shrink/stored-case.ts";
 import {
   createPart,
   execute,

@@ -1,13 +1,13 @@
 /** Tests that the keyboard shortcuts of `challenges --watch` guide a learner through the course. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { describe, expect, it } from "vitest";
 import { COURSE } from "../../src/challenges/course/next-step.ts";
 import { describeProgress } from "../../src/challenges/course/render-course.ts";
 import { renderGoal, renderHintText } from "../../src/challenges/print/render-task.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { createTestDirectory, glomers } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 import { openTerminal } from "../utils/pseudo-terminal.ts";
 
 const SCREEN = { columns: 100, colours: false, interactive: true };

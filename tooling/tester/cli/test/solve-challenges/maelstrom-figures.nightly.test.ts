@@ -1,6 +1,6 @@
 /** In virtual time, 3d and 3e give figures and verdicts that are close to Maelstrom's. */
-import { hasGo } from "@gossip-glomers/host/testing/go";
-import { findPythonOrWarn } from "@gossip-glomers/host/testing/python";
+import { hasGo } from "@gossip-glomers/go/testing/go";
+import { findPythonOrWarn } from "@gossip-glomers/python/testing/python";
 import { expect, test } from "vitest";
 import { DESIGNS, expectMaelstromFigures, measure } from "../utils/maelstrom-figures.ts";
 

@@ -1,14 +1,14 @@
 /** Tests when a challenge run moves from virtual to real time, and how the move is reported. */
 import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { withoutTargets } from "@gossip-glomers/engine";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { withoutTargets } from "@gossip-glomers/challenges";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
+import { createProgram } from "@gossip-glomers/programs/program";
+import { makeRuns } from "@gossip-glomers/runner/parts/make-runs";
+import type { PartTask } from "@gossip-glomers/runner/parts/task";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { getPart } from "../../src/challenges/results.fixture.ts";
-import { makeRuns } from "../../src/challenges/run/make-runs.ts";
-import type { PartTask } from "../../src/challenges/run/task.ts";
-import { createProgram } from "../../src/program/program.ts";
 import { notifyOnStderr } from "../../src/program/surroundings.ts";
 import { fixture, glomers } from "../utils/glomers.ts";
 import {

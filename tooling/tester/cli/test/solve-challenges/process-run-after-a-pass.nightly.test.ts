@@ -4,14 +4,14 @@
  */
 import { appendFileSync, readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
-import { canTest } from "@gossip-glomers/host/testing/languages";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
+import { stripsTypes } from "@gossip-glomers/javascript/node-version";
+import { FULL_COPY, QUICK_COPY } from "@gossip-glomers/programs/inputs/plan-copy";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { stripsTypes } from "../../src/new/node-version.ts";
-import { FULL_COPY, QUICK_COPY } from "../../src/program/inputs/plan-copy.ts";
 import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { echoNode } from "../utils/javascript-programs.ts";
+import { canTest } from "../utils/languages.ts";
 import { writeServer } from "../utils/move-to-real-time.ts";
 
 /** Only a process has a `PATH`. */

@@ -3,13 +3,13 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { findPrograms } from "@gossip-glomers/programs/find/discovery/find-programs";
+import { languageNames } from "@gossip-glomers/programs/templates";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { identifyProgram } from "../../src/challenges/assign/folder-node.ts";
 import { stateVerdict } from "../../src/challenges/print/conclude.ts";
 import { namePart } from "../../src/challenges/print/render-task.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";
-import { languageNames } from "../../src/new/template-names.ts";
-import { findPrograms } from "../../src/program/find/discovery/find-programs.ts";
 import { BUILD_NOTICE } from "../../src/program/show-build.ts";
 import { describeWait } from "../../src/watch/watch.ts";
 import {

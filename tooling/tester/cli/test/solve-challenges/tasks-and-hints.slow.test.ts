@@ -2,15 +2,15 @@
 
 import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import { type PartSummary, renderStatusSuffix } from "@gossip-glomers/report/terminal";
+import { getWorkload } from "@gossip-glomers/runner/parts/part-options";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { COURSE } from "../../src/challenges/course/next-step.ts";
 import { describeProgress } from "../../src/challenges/course/render-course.ts";
-import { getWorkload } from "../../src/challenges/part-options.ts";
 import { recordResults } from "../../src/challenges/passed-parts.ts";
 import { namePart, renderGoal, renderHint, renderTask } from "../../src/challenges/print/render-task.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";
-import { snapshotInputs } from "../../src/program/inputs/snapshot.ts";
 import { allowProcessRun, createTempDirectory, environment, glomers } from "../utils/glomers.ts";
 import { runInProcess } from "../utils/in-process.ts";
 

@@ -1,11 +1,11 @@
 /** Programs for Deno and Bun on both clocks, with the real runtimes. */
 import { readdirSync } from "node:fs";
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { bunNode, denoNode, NODES } from "../utils/deno-and-bun.ts";
 import { glomersInChild } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 
 /** Stops Deno from checking online for updates. */
 const OFFLINE = { DENO_NO_UPDATE_CHECK: "1" };

@@ -1,9 +1,9 @@
 /** Programs for Deno and Bun in virtual time. Neither has to be installed. */
 
+import { listRememberedPrograms } from "@gossip-glomers/programs/find/remembered";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { listRememberedPrograms } from "../../src/program/find/remembered.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { bunNode, denoNode, NODES } from "../utils/deno-and-bun.ts";
 import { glomers } from "../utils/glomers.ts";
 import { echoNode } from "../utils/javascript-programs.ts";

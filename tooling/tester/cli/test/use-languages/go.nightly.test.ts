@@ -3,9 +3,9 @@
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { describe, expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { fixture, glomers, glomersInChild, useTempDirectories } from "../utils/glomers.ts";
 import { testAndCheck } from "../utils/go-programs.ts";
 import { verifyPrintedReports } from "../utils/verify-printed-reports.ts";

@@ -3,12 +3,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase, render } from "@gossip-glomers/diagnostics";
-import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { GO_FIXTURES } from "@gossip-glomers/go/testing/fixtures";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { describeExecution, describeFact } from "@gossip-glomers/report/terminal";
 import { type LineFact, parseTrace } from "@gossip-glomers/trace";
 import { describe, expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
 import { testAndCheck } from "../utils/go-programs.ts";
 import { listReportedRuns, verifyPrintedReports } from "../utils/verify-printed-reports.ts";

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";
-import { hasGo } from "@gossip-glomers/host/testing/go";
+import { GO_FIXTURES } from "@gossip-glomers/go/testing/fixtures";
+import { hasGo } from "@gossip-glomers/go/testing/go";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { createTestDirectory, spawnGlomers, waitFor } from "../utils/glomers.ts";
 
 /** Passes every command on to the real `go`, except `go list`, which leaves a temporary folder and never ends. */

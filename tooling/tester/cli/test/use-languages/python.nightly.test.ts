@@ -1,11 +1,11 @@
 /** Tests when a Python program runs in real time, and which machine limits stop it in virtual time. */
 import { join } from "node:path";
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";
 import { glomers, glomersInChild, repeatWhileBusy } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 import { ECHO, NEEDS_PROCESSES, WRONG_ECHO } from "../utils/python-programs.ts";
 
 describe.skipIf(!canTest("python3"))("a Python program", () => {

@@ -1,11 +1,11 @@
 /** A Python program leaves virtual time, and runs as a process. */
 
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";
 import { glomers } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 import { NEEDS_PROCESSES, WRONG_ECHO } from "../utils/python-programs.ts";
 
 describe.skipIf(!canTest("python3"))("a Python program", () => {

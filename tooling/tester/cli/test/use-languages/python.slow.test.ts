@@ -2,14 +2,14 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { canTest } from "@gossip-glomers/host/testing/languages";
+import { snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { snapshotInputs } from "../../src/program/inputs/snapshot.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { describeWait } from "../../src/watch/watch.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";
 import { glomers, glomersInChild, spawnGlomers, WITH_PROCESS_RUN } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 import { ECHO, WRONG_ECHO } from "../utils/python-programs.ts";
 import { verifyPrintedReports } from "../utils/verify-printed-reports.ts";
 import { toPattern } from "../utils/wording.ts";

@@ -2,10 +2,10 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { environment, glomers } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 
 const MANIFEST = '[package]\nname = "echo"\nversion = "0.1.0"\nedition = "2021"\n';
 

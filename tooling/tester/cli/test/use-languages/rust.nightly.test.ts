@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";
 import { environment, glomers, glomersInChild, spawnGlomers } from "../utils/glomers.ts";
 import { createCrate, ECHO, isSupported, MANIFEST, WRONG_ECHO } from "../utils/rust-programs.ts";

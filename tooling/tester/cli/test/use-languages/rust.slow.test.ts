@@ -1,12 +1,12 @@
 /** A Cargo project in virtual time. The shim's own tests are in `languages/rust`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { chooseProgram, NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
+import { Folder } from "@gossip-glomers/programs/find/folder";
+import { snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { chooseProgram, NO_FLAGS } from "../../src/program/find/choose-program.ts";
-import { Folder } from "../../src/program/find/folder.ts";
-import { snapshotInputs } from "../../src/program/inputs/snapshot.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { challenge } from "../utils/echo-runs.ts";
 import { allowProcessRun, environment, glomers } from "../utils/glomers.ts";
 import { createCrate, ECHO, isSupported, MANIFEST, WRONG_ECHO } from "../utils/rust-programs.ts";

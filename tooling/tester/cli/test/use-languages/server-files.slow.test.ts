@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
 

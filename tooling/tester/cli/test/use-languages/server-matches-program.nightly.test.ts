@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { fixture, glomersInChild } from "../utils/glomers.ts";
 import { createBothForms, expectCodeInBothForms, FORMS, run } from "../utils/server-matches-program.ts";
 

@@ -4,7 +4,7 @@
 
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, readStoredText } from "../utils/glomers.ts";
 import { createBothForms, expectCodeInBothForms, FORMS, run } from "../utils/server-matches-program.ts";
 import { expectShown, readFindings } from "../utils/wording.ts";

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { bin, glomers, glomersInChild, useTempDirectories } from "../utils/glomers.ts";
 import { endIdleWorkers } from "../utils/warm-workers.ts";
 

@@ -2,10 +2,10 @@
 
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
+import { LAUNCHER } from "@gossip-glomers/javascript/runtimes/start-with-node";
 import { parseTrace } from "@gossip-glomers/trace";
 import { build } from "tsup";
 import { describe, expect, it } from "vitest";
-import { LAUNCHER } from "../../src/program/runtimes/start-with-node.ts";
 import { glomers, type TempDirectory } from "../utils/glomers.ts";
 import { echoNode, SHORT_ECHO, writeFiles } from "../utils/javascript-programs.ts";
 

@@ -1,6 +1,6 @@
 /** The fixtures whose verdicts the nightly tests compare in virtual and real time, and those that they skip. */
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import { exitCode } from "../../src/cli/exit-code.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 
 /** The nodes that are not compared. A module that only exports `server` cannot be a process, and is not listed. */
 export const EXCEPTIONS: Readonly<Record<string, string>> = {

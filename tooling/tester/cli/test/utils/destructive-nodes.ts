@@ -8,10 +8,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect } from "vitest";
 import { type CliResult, glomersInChild } from "./glomers.ts";
+import { canTest } from "./languages.ts";
 import { isSupported as canTestRust, ECHO, MANIFEST } from "./rust-programs.ts";
 import { createLibraryProject } from "./simulate-projects.ts";
 

@@ -4,11 +4,11 @@
  */
 import { readFileSync, symlinkSync } from "node:fs";
 import { extname, join } from "node:path";
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { allowProcessRun, fixture, glomers } from "./glomers.ts";
 import { EDITS, replace, type Style } from "./harmless-edits.ts";
+import { canTest } from "./languages.ts";
 
 interface TestedNode {
   readonly file: string;

@@ -7,14 +7,14 @@ import {
   type PlannedRun,
   planRuns,
   withoutTargets,
-} from "@gossip-glomers/engine";
+} from "@gossip-glomers/challenges";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
+import { createExecutor, type Executor } from "@gossip-glomers/runner/parts/create-executor";
+import { executePlan } from "@gossip-glomers/runner/parts/execute-plan";
+import { createProcessRunner } from "@gossip-glomers/runner/parts/process-runner";
+import { createVirtualRunner } from "@gossip-glomers/runner/parts/virtual-runner";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { getPart } from "../../src/challenges/results.fixture.ts";
-import { createExecutor, type Executor } from "../../src/challenges/run/create-executor.ts";
-import { executePlan } from "../../src/challenges/run/execute-plan.ts";
-import { createProcessRunner } from "../../src/challenges/run/process-runner.ts";
-import { createVirtualRunner } from "../../src/challenges/run/virtual-runner.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import { fixture, glomers } from "./glomers.ts";
 import { createContext, createTask } from "./move-to-real-time.ts";
 

@@ -19,10 +19,11 @@ import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { afterAll, beforeAll, inject, onTestFinished, vi } from "vitest";
-import type { Context } from "../../src/cli/context.ts";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { Interruption } from "../../src/cli/interruption.ts";
+import type { Context } from "../../src/terminal/context.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
+import { Interruption } from "../../src/terminal/interruption.ts";
 import type {} from "./copy-fixtures.ts";
+
 import { type CliResult, runInProcess } from "./in-process.ts";
 
 export const bin: string = fileURLToPath(new URL("../../dist/bin.js", import.meta.url));

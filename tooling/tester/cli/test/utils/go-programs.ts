@@ -1,7 +1,7 @@
 /** Runs the test programs from `languages/go`. */
 
 import { join } from "node:path";
-import { GO_FIXTURES } from "@gossip-glomers/host/testing/fixtures";
+import { GO_FIXTURES } from "@gossip-glomers/go/testing/fixtures";
 import { createTestDirectory, glomers } from "./glomers.ts";
 
 /** Returns two reports: one from `test`, and one from `check` on the stored run. */

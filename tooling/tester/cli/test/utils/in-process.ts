@@ -1,11 +1,11 @@
 /** Runs a command line in this process, which saves loading and warming up its code for each test. */
 import { dirname, join, resolve } from "node:path";
-import { returnToUserDirectory } from "@gossip-glomers/host/node";
-import { splitAtTerminator } from "../../src/cli/argv.ts";
-import type { Context, Output } from "../../src/cli/context.ts";
-import { readInputFile } from "../../src/cli/input-file.ts";
-import { Interruption } from "../../src/cli/interruption.ts";
+import { returnToUserDirectory } from "@gossip-glomers/host/worker/scratch-directory";
+import { splitAtTerminator } from "@gossip-glomers/runner/split-arguments";
 import { runAndReport, runNestedCommand } from "../../src/commands/run-and-report.ts";
+import type { Context, Output } from "../../src/terminal/context.ts";
+import { readInputFile } from "../../src/terminal/input-file.ts";
+import { Interruption } from "../../src/terminal/interruption.ts";
 import { keepWorkersWarm } from "./warm-workers.ts";
 
 const BIN = join(import.meta.dirname, "../../dist/bin.js");

@@ -8,7 +8,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { phrase } from "@gossip-glomers/diagnostics";
-import { GO_BUILD_TIMEOUT_MS } from "@gossip-glomers/host/testing/go";
+import { GO_BUILD_TIMEOUT_MS } from "@gossip-glomers/go/testing/go";
 import { describe, it } from "vitest";
 import { environment, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
 import { ANY_WORD, expectShown, readFindings, toPattern } from "./wording.ts";

@@ -6,7 +6,7 @@
  */
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/host/testing/go";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { parseTrace, type RunCode } from "@gossip-glomers/trace";
 import { describe, expect, test } from "vitest";
 import { createTestDirectory, fixture, glomers } from "./glomers.ts";

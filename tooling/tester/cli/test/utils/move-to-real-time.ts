@@ -1,12 +1,12 @@
 /** Short parts and echo nodes for the tests of the move from virtual to real time. */
-import { type Part, withoutTargets } from "@gossip-glomers/engine";
+import { type Part, withoutTargets } from "@gossip-glomers/challenges";
+import { createProgram, type Program } from "@gossip-glomers/programs/program";
+import { makeRuns } from "@gossip-glomers/runner/parts/make-runs";
+import type { PartTask } from "@gossip-glomers/runner/parts/task";
 import { getPart } from "../../src/challenges/results.fixture.ts";
-import { makeRuns } from "../../src/challenges/run/make-runs.ts";
 import { runPart } from "../../src/challenges/run/run-part.ts";
-import type { PartTask } from "../../src/challenges/run/task.ts";
-import { Interruption } from "../../src/cli/interruption.ts";
-import { createProgram, type Program } from "../../src/program/program.ts";
 import { notifyOnStderr } from "../../src/program/surroundings.ts";
+import { Interruption } from "../../src/terminal/interruption.ts";
 
 /** Challenge 1 in a tenth of the time. Its smoke run has about 20 requests, and its official test about 100. */
 export const SHORT_ECHO: Part = {

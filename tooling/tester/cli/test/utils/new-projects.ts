@@ -1,7 +1,7 @@
 /** Creates projects with `glomers new`. */
 import { join } from "node:path";
+import type { LanguageName } from "@gossip-glomers/programs/templates";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import type { LanguageName } from "../../src/new/template-names.ts";
 import { glomers, type TempDirectory } from "./glomers.ts";
 
 /**

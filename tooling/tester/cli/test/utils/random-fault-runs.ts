@@ -1,12 +1,12 @@
 /** Produces the runs whose reports are verified. */
 
+import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
 import type { WorkloadName } from "@gossip-glomers/protocol";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
+import { Swarm } from "@gossip-glomers/runner/sweep/swarm";
 import type { TraceEvent } from "@gossip-glomers/trace";
-import { runTest } from "../../src/explain/run-and-explain.ts";
-import type { TestSubject } from "../../src/program/resolved-subject.ts";
-import type { CompletedRun } from "../../src/run/run-test.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
-import { Swarm } from "../../src/sweep/swarm.ts";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyz";
 /** Maelstrom's own fields and node ids. A disguise leaves these names alone. */

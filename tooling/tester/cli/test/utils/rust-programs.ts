@@ -1,8 +1,8 @@
 /** Echo nodes in Rust, and helpers to check which source lines a run cites. */
 import { join } from "node:path";
-import { canTest } from "@gossip-glomers/host/testing/languages";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { readStoredText } from "./glomers.ts";
+import { canTest } from "./languages.ts";
 
 export const MANIFEST = '[package]\nname = "echo"\nversion = "0.1.0"\nedition = "2021"\n';
 

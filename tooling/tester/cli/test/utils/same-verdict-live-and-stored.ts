@@ -4,14 +4,14 @@ import { join } from "node:path";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { getStatus, type Invariants, parseTestArguments, selectWorkload } from "@gossip-glomers/engine";
 import { checkRun, isAboutRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
+import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
+import { runAndStore, runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { type Test, vary } from "@gossip-glomers/runner/run/test";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { traceLine } from "@gossip-glomers/trace";
 import { disk } from "@gossip-glomers/trace/store";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { runAndStore, runTest } from "../../src/explain/run-and-explain.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { type Test, vary } from "../../src/run/test.ts";
 import { fixture, useTempDirectories } from "./glomers.ts";
 
 interface Program {

@@ -1,6 +1,6 @@
+import * as sourceLines from "@gossip-glomers/runner/explain/source-lines";
 import { vi } from "vitest";
 import * as parts from "../../src/challenges/run/run-part.ts";
-import * as sourceLines from "../../src/explain/source-lines.ts";
 
 /**
  * For the rest of the current test, `challenges` does not store a pass, and no valid run is repeated to find the lines

@@ -4,13 +4,13 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { canTest } from "@gossip-glomers/host/testing/languages";
+import type { LanguageName } from "@gossip-glomers/programs/templates";
+import { LANGUAGES } from "@gossip-glomers/programs/templates";
 import type { Json, WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { LanguageName } from "../../src/new/template-names.ts";
-import { LANGUAGES } from "../../src/new/template-names.ts";
 import { useDebianCrates } from "./debian-crates.ts";
 import { environment, fixture, glomers, type TempDirectory } from "./glomers.ts";
+import { canTest } from "./languages.ts";
 
 /** The first build in Go compiles its standard library, and that in Rust compiles serde_json. */
 export const BUILD_TIMEOUT_MS = 600_000;

@@ -1,9 +1,9 @@
 import type { Finding } from "@gossip-glomers/diagnostics";
 import type { Verification } from "@gossip-glomers/diagnostics/testing/proofs";
+import { listFaultNames, withoutFaults } from "@gossip-glomers/runner/run/fault-options";
+import { type CompletedRun, runForVerdict } from "@gossip-glomers/runner/run/run-test";
+import { vary } from "@gossip-glomers/runner/run/test";
 import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
-import { listFaultNames, withoutFaults } from "../../src/run/fault-options.ts";
-import { type CompletedRun, runForVerdict } from "../../src/run/run-test.ts";
-import { vary } from "../../src/run/test.ts";
 
 /** Repeats the run without faults, to verify claims such as "the same run passes without faults". */
 export async function verifyExperiments(

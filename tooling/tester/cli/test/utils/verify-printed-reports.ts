@@ -2,8 +2,8 @@
 
 import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
 import type { RunResult } from "@gossip-glomers/engine";
+import * as codeStore from "@gossip-glomers/runner/explain/save-code";
 import { afterEach, beforeEach, expect, vi } from "vitest";
-import * as codeStore from "../../src/run/save-code.ts";
 import { verifyReport } from "./verify-report.ts";
 
 /**

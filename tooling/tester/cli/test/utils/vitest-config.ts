@@ -3,7 +3,7 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { globalSetup, preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
-import { pathWithPython } from "@gossip-glomers/host/testing/python";
+import { pathWithPython } from "@gossip-glomers/python/testing/python";
 import type { ViteUserConfig } from "vitest/config";
 
 /** The CLI's source starts its threads and its launcher from the bundle. */

@@ -3,18 +3,16 @@
  * simulator, and V8 must optimize that again, which takes most of a short command's time. Commands in a child
  * process start cold, as a user's do.
  */
-import {
-  type LoadableProgram,
-  type SimulationWorker,
-  type WorkerOptions,
-  WorkerPool,
-} from "@gossip-glomers/host/node";
-import { GO } from "../../src/program/runtimes/go.ts";
-import { JAVASCRIPT } from "../../src/program/runtimes/javascript.ts";
-import { PYTHON } from "../../src/program/runtimes/python.ts";
-import type { Runtime } from "../../src/program/runtimes/runtime.ts";
-import { RUST } from "../../src/program/runtimes/rust.ts";
-import { SERVER } from "../../src/program/runtimes/server.ts";
+
+import { GO } from "@gossip-glomers/go";
+import type { LoadableProgram } from "@gossip-glomers/host/loadable-program";
+import type { Runtime } from "@gossip-glomers/host/runtime";
+import type { SimulationWorker, WorkerOptions } from "@gossip-glomers/host/worker/simulation-worker";
+import { WorkerPool } from "@gossip-glomers/host/worker/worker-pool";
+import { JAVASCRIPT } from "@gossip-glomers/javascript/runtimes/program";
+import { SERVER } from "@gossip-glomers/javascript/runtimes/server";
+import { PYTHON } from "@gossip-glomers/python";
+import { RUST } from "@gossip-glomers/rust";
 
 type Language = LoadableProgram["language"];
 

@@ -2,10 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { parseTestArguments, WorkloadError } from "@gossip-glomers/engine/data";
+import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { loadWorkloadFile } from "@gossip-glomers/runner/workload/load-file";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect } from "vitest";
-import { runTest } from "../../src/explain/run-and-explain.ts";
-import { loadWorkloadFile } from "../../src/workload/load-file.ts";
 import { createServer } from "../fixtures/lock-server.mjs";
 import type { CliResult } from "./glomers.ts";
 

@@ -6,7 +6,6 @@
  */
 
 export { GLOBAL_KINDS, simulatedGlobals, simulatedModules } from "@gossip-glomers/simulator";
-export { readVirtualTimeSigns } from "./challenges/attempts/virtual-time-signs.ts";
 export * from "./data.ts";
 export type { Invariants } from "./invariants/invariant.ts";
 export {

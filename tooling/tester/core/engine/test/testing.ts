@@ -1,3 +1,3 @@
 /** A builder of traces, and simple nodes, for the tests of other packages. It is not built. */
-export { TraceBuilder } from "../src/challenges/trace-builder.fixture.ts";
+export { TraceBuilder } from "./trace-builder.ts";
 export { unreplicatedNodes } from "./unreplicated-nodes.ts";

@@ -1,6 +1,6 @@
 /** Formats compile errors the way compilers do, so that editors can link to them. */
 import { InvalidValue } from "@gossip-glomers/engine/data";
-import { readProgramFile, toUserPath } from "./files.ts";
+import { readProgramFile, toUserPath } from "./files/read-sources.ts";
 
 export interface Diagnostic {
   /** Absolute. */

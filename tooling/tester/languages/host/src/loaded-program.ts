@@ -2,13 +2,13 @@
 import type { CreateEnvironment, RealTimeNeed, TestOptions } from "@gossip-glomers/engine";
 import type { SavedFile } from "@gossip-glomers/trace";
 import { isFolder } from "@gossip-glomers/trace/file-system";
-import { asSimulatedProcesses } from "./host/environment.ts";
-import { findWidestReach, type IoReach } from "./host/io-reach.ts";
-import { type MachineView, showEmptyFolders } from "./host/machine-view.ts";
-import type { CreateProcess } from "./host/simulated-process.ts";
-import type { VirtualHost } from "./host/virtual-host.ts";
 import type { LoadableProgram } from "./loadable-program.ts";
 import type { Recorder } from "./record/recorder.ts";
+import { asSimulatedProcesses } from "./simulation/environment.ts";
+import { findWidestReach, type IoReach } from "./simulation/io-reach.ts";
+import { type MachineView, showEmptyFolders } from "./simulation/machine-view.ts";
+import type { CreateProcess } from "./simulation/simulated-process.ts";
+import type { VirtualHost } from "./simulation/virtual-host.ts";
 
 const EMPTY_FOLDERS = showEmptyFolders(isFolder);
 

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { release } from "node:os";
 import type { TraceEvent } from "@gossip-glomers/trace";
-import type { BuildCache } from "./build-cache.ts";
+import type { BuildCache } from "./build/build-cache.ts";
 
 /** The options of `glomers test` for a self-test. */
 export const SELF_TEST_ARGUMENTS: readonly string[] =

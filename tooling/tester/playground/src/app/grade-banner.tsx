@@ -1,5 +1,5 @@
 /** The progress or result of grading, above the explanation of the displayed run. */
-import { COURSE_ENDING, getTask, nameRun } from "@gossip-glomers/engine";
+import { COURSE_ENDING, getTask, nameRun } from "@gossip-glomers/challenges";
 import type { JSX } from "preact";
 import { describeFailure, explainMissedGoal, type GradingRun } from "../lessons/grading.ts";
 import { getNextStep, getPart, type Step } from "../lessons/steps.ts";

@@ -1,5 +1,5 @@
 /** The text of a step, its limits and its hints. */
-import { getTask } from "@gossip-glomers/engine";
+import { getTask } from "@gossip-glomers/challenges";
 import type { LimitResult } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
 import { FIRST_STEP, getStep, type Step } from "../lessons/steps.ts";

@@ -12,9 +12,9 @@ import {
   isAdvisory,
   type PlannedRun,
   planRuns,
-  shellQuote,
   type Verdict,
-} from "@gossip-glomers/engine";
+} from "@gossip-glomers/challenges";
+import { shellQuote } from "@gossip-glomers/engine";
 import { describeCloseVerdict } from "@gossip-glomers/report";
 import type { RunResponse } from "@gossip-glomers/report/play";
 import type { LimitExplanation } from "../worker/messages.ts";

@@ -1,5 +1,5 @@
 /** For each step, the hints that a user can ask for. */
-import { getTask } from "@gossip-glomers/engine";
+import { getTask } from "@gossip-glomers/challenges";
 import type { Step } from "./steps.ts";
 
 export interface Hint {

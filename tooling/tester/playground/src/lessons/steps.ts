@@ -6,13 +6,8 @@
  * The texts state what must hold, and leave the code to the hints in `guides.ts`. They use the markup of
  * `app/markup.tsx`.
  */
-import {
-  listOfficialArguments,
-  PARTS,
-  type Part,
-  withoutTargets,
-  workloadNames,
-} from "@gossip-glomers/engine";
+import { listOfficialArguments, PARTS, type Part, withoutTargets } from "@gossip-glomers/challenges";
+import { workloadNames } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 
 export interface Step {

@@ -1,5 +1,5 @@
 /** The recorder and its parsers. They are bundled separately, so that only a replay has to load them. */
-import { instrumentScript } from "@gossip-glomers/host/recorder";
+import { instrumentScript } from "@gossip-glomers/javascript/recorder";
 import { transform } from "sucrase";
 
 export {
@@ -9,7 +9,7 @@ export {
   Recorder,
   recordInput,
   ScriptRecorder,
-} from "@gossip-glomers/host/recorder";
+} from "@gossip-glomers/javascript/recorder";
 
 /** Returns CommonJS with recording hooks. Imports are converted last, so that values keep their names. */
 export function compileWithHooks(source: string, file: string): string {

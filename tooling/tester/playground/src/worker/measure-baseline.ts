@@ -1,14 +1,12 @@
 /** Measures the node of an earlier step, for a limit that is relative to it. */
+
 import {
-  inVirtualTime,
   type MetricName,
   type Metrics,
-  parseTestArguments,
   readReportedMetrics,
-  runAndJudge,
-  splitShellWords,
   withVirtualTimeDefaults,
-} from "@gossip-glomers/engine";
+} from "@gossip-glomers/challenges";
+import { inVirtualTime, parseTestArguments, runAndJudge, splitShellWords } from "@gossip-glomers/engine";
 import { loadServer } from "./load-module.ts";
 import type { SimulateRequest } from "./messages.ts";
 import { NULL_OBSERVER } from "./observe-node.ts";

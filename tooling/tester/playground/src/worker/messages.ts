@@ -1,6 +1,7 @@
 /** The requests that the page sends to the worker, and the envelopes of their responses. */
+
+import type { PlannedRun } from "@gossip-glomers/challenges";
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
-import type { PlannedRun } from "@gossip-glomers/engine";
 import type { RunResponse } from "@gossip-glomers/report/play";
 
 /** Runs a user's node in the simulator, and checks the run. */

@@ -1,4 +1,6 @@
 /** Replays a failed run with the CLI's recorder, for the code listing. */
+
+import { withVirtualTimeDefaults } from "@gossip-glomers/challenges";
 import { isStormFinding } from "@gossip-glomers/diagnostics";
 import {
   type CreateEnvironment,
@@ -6,9 +8,8 @@ import {
   parseTestArguments,
   recordRun,
   splitShellWords,
-  withVirtualTimeDefaults,
 } from "@gossip-glomers/engine";
-import type { Recorder, ScriptRecorder } from "@gossip-glomers/host/recorder";
+import type { Recorder, ScriptRecorder } from "@gossip-glomers/javascript/recorder";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   annotateExecutions,

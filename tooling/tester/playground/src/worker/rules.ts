@@ -1,13 +1,8 @@
 /** Checks the rules of `lessons/rules.ts` on a valid run. */
+
+import { deriveMetrics, findRequirementViolation, PARTS } from "@gossip-glomers/challenges";
 import { type Finding, type FindingKind, renderFinding, traceValueRoutes } from "@gossip-glomers/diagnostics";
-import {
-  deriveMetrics,
-  findRequirementViolation,
-  judgeRun,
-  PARTS,
-  type RunResult,
-  selectWorkload,
-} from "@gossip-glomers/engine";
+import { judgeRun, type RunResult, selectWorkload } from "@gossip-glomers/engine";
 import type { LimitResult } from "@gossip-glomers/report/play";
 import { findPartitions, isClient, type Nanoseconds, type Run } from "@gossip-glomers/trace";
 import { createUncheckedRule, listRules, type RuleId } from "../lessons/rules.ts";

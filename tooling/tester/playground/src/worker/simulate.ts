@@ -1,5 +1,6 @@
 /** Runs a user's node in the engine, and explains the result in terms of the node's source lines. */
 
+import { examineRun, PARTS, withoutTargets, withVirtualTimeDefaults } from "@gossip-glomers/challenges";
 import {
   type Finding,
   isReasonForVerdict,
@@ -9,18 +10,14 @@ import {
 } from "@gossip-glomers/diagnostics";
 import {
   buildRepeatCommand,
-  examineRun,
   inVirtualTime,
   OptionError,
-  PARTS,
   parseTestArguments,
   type RunOutcome,
   type RunResult,
   runAndJudge,
   splitShellWords,
   type TestOptions,
-  withoutTargets,
-  withVirtualTimeDefaults,
 } from "@gossip-glomers/engine";
 import type { Node } from "@gossip-glomers/protocol";
 import { buildPageData } from "@gossip-glomers/report";

@@ -1,4 +1,5 @@
-import { parseTestArguments, planRuns, shellQuote, splitShellWords } from "@gossip-glomers/engine";
+import { planRuns } from "@gossip-glomers/challenges";
+import { parseTestArguments, shellQuote, splitShellWords } from "@gossip-glomers/engine";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { getPart, getStep, STEPS } from "../lessons/steps.ts";

@@ -1,16 +1,8 @@
 /** Maps each part to a program for `glomers challenges`, or decides to run the solutions instead. */
-import { OptionError, PARTS, type Part } from "@gossip-glomers/engine";
-import type { Context } from "../../cli/context.ts";
-import { rejectFailedSearchOnWindows } from "../../program/command-line.ts";
-import { formatSubject } from "../../program/describe-program.ts";
-import {
-  type Command,
-  createNoChoiceError,
-  ENTRY_RULES,
-  introduceEntries,
-  pickProgram,
-  suggestEntry,
-} from "../../program/find/ask-for-program.ts";
+
+import { PARTS, type Part } from "@gossip-glomers/challenges";
+import { OptionError } from "@gossip-glomers/engine";
+import { rejectFailedSearchOnWindows } from "@gossip-glomers/host/build/command-line";
 import {
   type ChosenProgram,
   chooseProgram,
@@ -18,12 +10,22 @@ import {
   type Guess,
   type NoChoice,
   type ProgramFlags,
-} from "../../program/find/choose-program.ts";
-import { findEntry } from "../../program/find/config/config.ts";
-import { rankPrograms } from "../../program/find/discovery/rank-programs.ts";
-import { isNamedByTask, isUnattempted } from "../../program/find/discovery/unattempted.ts";
-import { Folder } from "../../program/find/folder.ts";
-import { getGoal } from "../part-options.ts";
+} from "@gossip-glomers/programs/find/choose-program";
+import { findEntry } from "@gossip-glomers/programs/find/config/config";
+import { rankPrograms } from "@gossip-glomers/programs/find/discovery/rank-programs";
+import { isNamedByTask, isUnattempted } from "@gossip-glomers/programs/find/discovery/unattempted";
+import { Folder } from "@gossip-glomers/programs/find/folder";
+import { getGoal } from "@gossip-glomers/runner/parts/part-options";
+import {
+  type Command,
+  createNoChoiceError,
+  ENTRY_RULES,
+  introduceEntries,
+  pickProgram,
+  suggestEntry,
+} from "../../program/ask-for-program.ts";
+import { formatSubject } from "../../program/describe-program.ts";
+import type { Context } from "../../terminal/context.ts";
 import { findTemplateLanguage } from "./folder-node.ts";
 import { findPackageProgram, isInOwnMonorepo, isInWorkspace } from "./solutions.ts";
 

@@ -5,20 +5,20 @@
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
-import { getOrAdd } from "@gossip-glomers/trace";
-import { describeEvidence } from "../../program/describe-program.ts";
-import { listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../program/files/code-files.ts";
-import { isSource, readSource } from "../../program/files/source-tree.ts";
-import { applyFlags, NO_FLAGS, type NoChoice } from "../../program/find/choose-program.ts";
-import { formatKey } from "../../program/find/config/part-keys.ts";
-import { formatEntry } from "../../program/find/config/write-config.ts";
-import type { FolderContents } from "../../program/find/discovery/find-programs.ts";
+import { isSource, readSource } from "@gossip-glomers/host/files/source-tree";
+import { listCodeFiles, omitMaelstrom, selectLiveFiles } from "@gossip-glomers/programs/files/code-files";
+import { applyFlags, NO_FLAGS, type NoChoice } from "@gossip-glomers/programs/find/choose-program";
+import { formatKey } from "@gossip-glomers/programs/find/config/part-keys";
+import { formatEntry } from "@gossip-glomers/programs/find/config/write-config";
+import type { FolderContents } from "@gossip-glomers/programs/find/discovery/find-programs";
 import {
   isForGoal,
   type OwnerCommand,
   parseOwnerCommands,
-} from "../../program/find/discovery/owner-commands.ts";
-import { getGoal } from "../part-options.ts";
+} from "@gossip-glomers/programs/find/discovery/owner-commands";
+import { getGoal } from "@gossip-glomers/runner/parts/part-options";
+import { getOrAdd } from "@gossip-glomers/trace";
+import { describeEvidence } from "../../program/describe-program.ts";
 import { listUnassigned, type ProgramTable } from "./assign-programs.ts";
 
 /** Proposed `glomers.json` entries and their heading, formatted as comment lines. */

@@ -1,8 +1,13 @@
 /** Recognises a folder that `glomers new` has written, by its source file. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
+import {
+  LANGUAGES,
+  type LanguageName,
+  languageNames,
+  type TemplateName,
+} from "@gossip-glomers/programs/templates";
 import { listAncestors } from "@gossip-glomers/trace/file-system";
-import { LANGUAGES, type LanguageName, languageNames, type TemplateName } from "../../new/template-names.ts";
 
 export function findTemplateLanguage(folder: string): TemplateName | null {
   if (existsSync(join(folder, "vendor/protocol/dist/index.js"))) return "library";

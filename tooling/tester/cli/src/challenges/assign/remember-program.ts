@@ -1,16 +1,18 @@
 /** Remembers a program that the user has named, so that the next command needs no flag. */
-import { needsRealTime, type Part } from "@gossip-glomers/engine";
-import { getCliName } from "../../cli/cli-name.ts";
-import { layOutOffer } from "../../cli/command-layout.ts";
-import type { Context } from "../../cli/context.ts";
+
+import type { Part } from "@gossip-glomers/challenges";
+import { needsRealTime } from "@gossip-glomers/engine";
+import { isWithin } from "@gossip-glomers/host/files/project-files";
+import { guessProgram, NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
+import { Folder } from "@gossip-glomers/programs/find/folder";
+import { isInOurSolution } from "@gossip-glomers/programs/find/our-solutions";
+import { rememberPrograms } from "@gossip-glomers/programs/find/remembered";
+import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { getGoal } from "@gossip-glomers/runner/parts/part-options";
 import { printChoice } from "../../program/describe-program.ts";
-import { isWithin } from "../../program/files/project-files.ts";
-import { guessProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
-import { Folder } from "../../program/find/folder.ts";
-import { isInOurSolution } from "../../program/find/our-solutions.ts";
-import { rememberPrograms } from "../../program/find/remembered.ts";
-import type { BuiltProgram } from "../../program/resolve-program.ts";
-import { getGoal } from "../part-options.ts";
+import { layOutOffer } from "../../terminal/command-layout.ts";
+import type { Context } from "../../terminal/context.ts";
 import type { Assignment } from "./assign-programs.ts";
 import { describeReplacement, findReplacement, listRecordEntries } from "./replacement.ts";
 

@@ -1,8 +1,9 @@
 import { join } from "node:path";
-import { PARTS, type Subject } from "@gossip-glomers/engine";
+import { PARTS } from "@gossip-glomers/challenges";
+import type { Subject } from "@gossip-glomers/engine";
+import { locateRecord, rememberPrograms } from "@gossip-glomers/programs/find/remembered";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { locateRecord, rememberPrograms } from "../../program/find/remembered.ts";
 import { describeReplacement, findReplacement, listRecordEntries } from "./replacement.ts";
 
 const NODE = `import json, sys

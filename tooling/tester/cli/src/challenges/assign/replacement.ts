@@ -7,17 +7,18 @@
  */
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { PARTS, type Part } from "@gossip-glomers/challenges";
 import { joinWithAnd } from "@gossip-glomers/diagnostics";
-import { OptionError, PARTS, type Part, type Subject, shellQuote } from "@gossip-glomers/engine";
-import type { Context } from "../../cli/context.ts";
+import { OptionError, type Subject, shellQuote } from "@gossip-glomers/engine";
+import { detectLanguage } from "@gossip-glomers/programs/detect-language";
+import { type ChosenProgram, chooseProgram, NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
+import { Folder } from "@gossip-glomers/programs/find/folder";
+import { isInOurSolution } from "@gossip-glomers/programs/find/our-solutions";
+import { addToRecord, locateRecord, type RememberedProgram } from "@gossip-glomers/programs/find/remembered";
+import { findModulePath } from "@gossip-glomers/programs/resolve-subject";
+import { getGoal, getWorkload } from "@gossip-glomers/runner/parts/part-options";
 import { formatSubject } from "../../program/describe-program.ts";
-import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
-import { Folder } from "../../program/find/folder.ts";
-import { isInOurSolution } from "../../program/find/our-solutions.ts";
-import { addToRecord, locateRecord, type RememberedProgram } from "../../program/find/remembered.ts";
-import { findModulePath } from "../../program/resolve-subject.ts";
-import { detectLanguage } from "../../program/runtimes/detect.ts";
-import { getGoal, getWorkload } from "../part-options.ts";
+import type { Context } from "../../terminal/context.ts";
 import { isInWorkspace } from "./solutions.ts";
 
 type Place = Pick<Context, "directory" | "env">;

@@ -3,10 +3,10 @@
  * nothing.
  */
 import { resolve } from "node:path";
-import type { Context } from "../../cli/context.ts";
+import { DiskCache } from "@gossip-glomers/programs/inputs/disk-cache";
+import { snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import { printChoice, toResultProgram } from "../../program/describe-program.ts";
-import { DiskCache } from "../../program/inputs/disk-cache.ts";
-import { snapshotInputs } from "../../program/inputs/snapshot.ts";
+import type { Context } from "../../terminal/context.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { listUnchangedParts } from "../passed-parts.ts";
 import { listAssignments, type ProgramTable } from "./assign-programs.ts";

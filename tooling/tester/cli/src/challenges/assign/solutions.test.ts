@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { PARTS } from "@gossip-glomers/engine";
+import { PARTS } from "@gossip-glomers/challenges";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { findSolutions } from "./solutions.ts";
 

@@ -7,25 +7,26 @@
  */
 
 import { join, relative, resolve, sep } from "node:path";
-import { OptionError, PART_IDS, PARTS, type Part } from "@gossip-glomers/engine";
-import { listAncestors } from "@gossip-glomers/trace/file-system";
-import { isFile } from "@gossip-glomers/trace/store";
-import { getCliName } from "../../cli/cli-name.ts";
-import type { Context } from "../../cli/context.ts";
-import { displayPath } from "../../files.ts";
-import { readManifest } from "../../program/files/read-manifest.ts";
-import { readSource } from "../../program/files/source-tree.ts";
-import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
-import { CONFIG_FILE, findEntry } from "../../program/find/config/config.ts";
-import { readConfig } from "../../program/find/config/read-config.ts";
-import { isInOurSolution } from "../../program/find/our-solutions.ts";
+import { PART_IDS, PARTS, type Part } from "@gossip-glomers/challenges";
+import { OptionError } from "@gossip-glomers/engine";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
+import { readSource } from "@gossip-glomers/host/files/source-tree";
+import { findMainModule } from "@gossip-glomers/javascript";
 import {
   findBin,
   hasPartSettings,
   hasSeveralBins,
   isSolutionManifest,
-} from "../../program/find/package-manifest.ts";
-import { findMainModule } from "../../program/runtimes/javascript-runtimes.ts";
+} from "@gossip-glomers/javascript/package-manifest";
+import { readManifest } from "@gossip-glomers/javascript/read-manifest";
+import type { ChosenProgram, NoChoice } from "@gossip-glomers/programs/find/choose-program";
+import { CONFIG_FILE, findEntry } from "@gossip-glomers/programs/find/config/config";
+import { readConfig } from "@gossip-glomers/programs/find/config/read-config";
+import { isInOurSolution } from "@gossip-glomers/programs/find/our-solutions";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { listAncestors } from "@gossip-glomers/trace/file-system";
+import { isFile } from "@gossip-glomers/trace/store";
+import type { Context } from "../../terminal/context.ts";
 
 /**
  * Returns the ids of the named parts, in `PARTS` order. Returns all ids if there are no names.

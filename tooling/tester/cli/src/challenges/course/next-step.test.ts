@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Metrics, PARTS } from "@gossip-glomers/engine";
+import { type Metrics, PARTS } from "@gossip-glomers/challenges";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
+import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
 import { findLastMissedPart, planNextStep } from "./next-step.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "glomers-next-"));

@@ -1,27 +1,21 @@
 /** The path through the challenges: which part follows which, and the command that leads there. */
 import { dirname, join, relative } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import {
-  gradeRun,
-  type Metrics,
-  PARTS,
-  type Part,
-  shellQuote,
-  toSubjectArguments,
-} from "@gossip-glomers/engine";
-import { getCliName } from "../../cli/cli-name.ts";
-import type { Context } from "../../cli/context.ts";
-import { getCliNameIn } from "../../cli/detect-cli-name.ts";
-import type { TemplateName } from "../../new/template-names.ts";
-import { findRepository } from "../../program/files/project-files.ts";
-import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
-import { listTemplateFiles } from "../../program/find/discovery/template.ts";
-import { Folder } from "../../program/find/folder.ts";
-import type { BuiltProgram } from "../../program/resolve-program.ts";
+import { gradeRun, type Metrics, PARTS, type Part } from "@gossip-glomers/challenges";
+import { shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
+import { findRepository } from "@gossip-glomers/host/files/project-files";
+import { type ChosenProgram, chooseProgram, NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
+import { listTemplateFiles } from "@gossip-glomers/programs/find/discovery/template";
+import { Folder } from "@gossip-glomers/programs/find/folder";
+import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
+import type { TemplateName } from "@gossip-glomers/programs/templates";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { getGoal, getWorkload } from "@gossip-glomers/runner/parts/part-options";
+import type { Context } from "../../terminal/context.ts";
+import { getCliNameIn } from "../../terminal/detect-cli-name.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
 import type { ChallengesOptions } from "../command-options.ts";
-import { getGoal, getWorkload } from "../part-options.ts";
 
 type Surroundings = Pick<Context, "directory" | "entryPoint" | "env" | "output">;
 

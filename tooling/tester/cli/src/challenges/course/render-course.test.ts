@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import { COURSE_ENDING } from "@gossip-glomers/engine";
+import { COURSE_ENDING } from "@gossip-glomers/challenges";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
+import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
 import { getPart } from "../results.fixture.ts";
 import { COURSE } from "./next-step.ts";
 import { renderEnding, renderMaelstromSteps, renderSummary } from "./render-course.ts";

@@ -3,13 +3,13 @@
  * ending.
  */
 import { join, relative } from "node:path";
-import { COURSE_ENDING, getTask, type Part } from "@gossip-glomers/engine";
+import { COURSE_ENDING, getTask, type Part } from "@gossip-glomers/challenges";
 import { createStyle, wrapText } from "@gossip-glomers/report/terminal";
 import { listAncestors } from "@gossip-glomers/trace/file-system";
 import { isFile } from "@gossip-glomers/trace/store";
-import { layOutCommand } from "../../cli/command-layout.ts";
-import type { Context, Output } from "../../cli/context.ts";
 import { buildMaelstromCommand, NPM_BUILD_COMMAND } from "../../new/maelstrom-commands.ts";
+import { layOutCommand } from "../../terminal/command-layout.ts";
+import type { Context, Output } from "../../terminal/context.ts";
 import { identifyProgram } from "../assign/folder-node.ts";
 import { renderProse } from "../print/render-task.ts";
 import { COURSE, formatCd } from "./next-step.ts";

@@ -1,7 +1,7 @@
 /** Renders the text that interactive watch mode adds below each round's report. */
 import { relative } from "node:path";
 import { createStyle, escapeControls } from "@gossip-glomers/report/terminal";
-import type { Context } from "../../cli/context.ts";
+import type { Context } from "../../terminal/context.ts";
 import { namePart, renderGoal, renderLimits } from "../print/render-task.ts";
 import { describeProgress, renderEnding, renderMaelstromSteps, renderSummary } from "./render-course.ts";
 import type { Stage } from "./stage.ts";

@@ -1,7 +1,7 @@
 /** Finds out how far the user is in the course of official parts, and where to go next. */
 import { dirname } from "node:path";
-import type { Part } from "@gossip-glomers/engine";
-import type { Context } from "../../cli/context.ts";
+import type { Part } from "@gossip-glomers/challenges";
+import type { Context } from "../../terminal/context.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
 import { listEntries, listSolvedIds } from "../progress.ts";
 import { COURSE, listLaterParts, locateNodeFolder } from "./next-step.ts";

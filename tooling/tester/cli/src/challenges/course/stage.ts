@@ -1,12 +1,13 @@
 /** Determines the user's position in the course after a round of watch mode. */
 import { join, resolve } from "node:path";
-import { OptionError, type Part } from "@gossip-glomers/engine";
+import type { Part } from "@gossip-glomers/challenges";
+import { OptionError } from "@gossip-glomers/engine";
+import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
+import { resolveSubjectPath } from "@gossip-glomers/programs/resolve-subject";
+import { getTemplate } from "@gossip-glomers/programs/templates";
 import { isFile } from "@gossip-glomers/trace/store";
-import type { Context } from "../../cli/context.ts";
-import { exitCode } from "../../cli/exit-code.ts";
-import { getTemplate } from "../../new/template-names.ts";
-import type { ChosenProgram } from "../../program/find/choose-program.ts";
-import { resolveSubjectPath } from "../../program/resolve-subject.ts";
+import type { Context } from "../../terminal/context.ts";
+import { exitCode } from "../../terminal/exit-code.ts";
 import type { RoundResult } from "../../watch/runner.ts";
 import { listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";

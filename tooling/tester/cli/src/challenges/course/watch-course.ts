@@ -3,10 +3,10 @@
  * switch parts. To switch, we run the same commands that we normally suggest after a pass. Their safeguards
  * therefore still apply: for example, `glomers new` refuses a non-empty folder.
  */
-import type { Part } from "@gossip-glomers/engine";
-import { layOutCommand, layOutOffer } from "../../cli/command-layout.ts";
-import type { Context } from "../../cli/context.ts";
-import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+import type { Part } from "@gossip-glomers/challenges";
+import { layOutCommand, layOutOffer } from "../../terminal/command-layout.ts";
+import type { Context } from "../../terminal/context.ts";
+import { type ExitCode, exitCode } from "../../terminal/exit-code.ts";
 import type { RoundResult } from "../../watch/runner.ts";
 import { type WatchedCommand, watchAndRepeat } from "../../watch/watch.ts";
 import type { ProgramTable } from "../assign/assign-programs.ts";

@@ -1,10 +1,10 @@
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
-import { PARTS } from "@gossip-glomers/engine";
+import { PARTS } from "@gossip-glomers/challenges";
+import { JAVASCRIPT_LANGUAGE } from "@gossip-glomers/javascript/runtimes/program";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
-import { JAVASCRIPT_LANGUAGE } from "../../program/runtimes/javascript.ts";
+import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
 import { listRealTimeCommand, stateVerdict } from "./conclude.ts";
 
 it("latencies are measured in real time by test, which remembers no --bin", () => {

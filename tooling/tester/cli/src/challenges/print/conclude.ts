@@ -1,5 +1,8 @@
 /** The last lines of `challenges`: the verdict, and what to do next. */
-import { buildRepeatCommand, nameRun, type Part, shellQuote } from "@gossip-glomers/engine";
+
+import { nameRun, type Part } from "@gossip-glomers/challenges";
+import { buildRepeatCommand, shellQuote } from "@gossip-glomers/engine";
+import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
 import {
   describeCloseVerdict,
   describeDate,
@@ -8,14 +11,19 @@ import {
   type TestResult,
   wrapText,
 } from "@gossip-glomers/report/terminal";
-import { getCliName } from "../../cli/cli-name.ts";
-import { getCommandColumns, labelCommand, layOutCommand, layOutOffer } from "../../cli/command-layout.ts";
-import type { Context } from "../../cli/context.ts";
-import { buildSweepCommand, SWEEP_OFFER } from "../../cli/sweep-offer.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { getTestArguments, getWorkload, listNodes } from "@gossip-glomers/runner/parts/part-options";
+import { buildCheckCommand } from "../../print/print-run.ts";
 import { formatSubject } from "../../program/describe-program.ts";
-import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
-import { buildCheckCommand } from "../../run/print-run.ts";
+import {
+  getCommandColumns,
+  labelCommand,
+  layOutCommand,
+  layOutOffer,
+} from "../../terminal/command-layout.ts";
+import type { Context } from "../../terminal/context.ts";
+import { buildSweepCommand, SWEEP_OFFER } from "../../terminal/sweep-offer.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import {
   findLastMissedPart,
@@ -34,7 +42,6 @@ import {
   renderSummary,
 } from "../course/render-course.ts";
 import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
-import { getTestArguments, getWorkload, listNodes } from "../part-options.ts";
 import type { DecidedPart, PartResult } from "../part-result.ts";
 import type { TestedProgram } from "../run/run-programs.ts";
 import { buildHintCommand, namePart, offerTask, renderGoal } from "./render-task.ts";

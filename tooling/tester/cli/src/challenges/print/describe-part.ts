@@ -7,7 +7,7 @@ import {
   type ResultVerdict,
   type TestResult,
 } from "@gossip-glomers/report/terminal";
-import { toTestResult } from "../../result/result.ts";
+import { toTestResult } from "@gossip-glomers/runner/result/result";
 import type { PartResult } from "../part-result.ts";
 
 const VERDICTS: { readonly [outcome in PartSummary["outcome"]]: ResultVerdict } = {

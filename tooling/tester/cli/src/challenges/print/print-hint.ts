@@ -1,8 +1,10 @@
 /** Implements `challenges --hint`: determines the part and the hint number, and prints that hint. */
-import { type Option, OptionError, PARTS, type Part } from "@gossip-glomers/engine";
-import { getCliName } from "../../cli/cli-name.ts";
-import type { Context } from "../../cli/context.ts";
-import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+
+import { PARTS, type Part } from "@gossip-glomers/challenges";
+import { type Option, OptionError } from "@gossip-glomers/engine";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import type { Context } from "../../terminal/context.ts";
+import { type ExitCode, exitCode } from "../../terminal/exit-code.ts";
 import { createProgramTable } from "../assign/assign-programs.ts";
 import { findChallenges } from "../assign/solutions.ts";
 import type { ChallengesOptions } from "../command-options.ts";

@@ -3,7 +3,10 @@
  * progress.
  */
 import { resolve } from "node:path";
-import { PARTS, type Part, withoutTargets } from "@gossip-glomers/engine";
+import { PARTS, type Part, withoutTargets } from "@gossip-glomers/challenges";
+import { CONFIG_FILE } from "@gossip-glomers/programs/find/config/config";
+import { listTemplateFiles } from "@gossip-glomers/programs/find/discovery/template";
+import type { Folder } from "@gossip-glomers/programs/find/folder";
 import {
   alignColumns,
   escapeControls,
@@ -11,13 +14,10 @@ import {
   renderParts,
   wrapText,
 } from "@gossip-glomers/report/terminal";
-import { getCliName } from "../../cli/cli-name.ts";
-import { layOutCommand } from "../../cli/command-layout.ts";
-import type { Context, Output } from "../../cli/context.ts";
-import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
-import { CONFIG_FILE } from "../../program/find/config/config.ts";
-import { listTemplateFiles } from "../../program/find/discovery/template.ts";
-import type { Folder } from "../../program/find/folder.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { layOutCommand } from "../../terminal/command-layout.ts";
+import type { Context, Output } from "../../terminal/context.ts";
+import { type ExitCode, exitCode } from "../../terminal/exit-code.ts";
 import {
   listAssignments,
   listOpenQuestions,

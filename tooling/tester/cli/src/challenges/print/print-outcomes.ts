@@ -1,6 +1,7 @@
 /** Prints the outcome of each part, adds it to `--json` and `--junit`, and derives the exit code. */
 import { resolve } from "node:path";
-import { buildRepeatCommand, needsRealTime, OptionError, type Part } from "@gossip-glomers/engine";
+import type { Part } from "@gossip-glomers/challenges";
+import { buildRepeatCommand, needsRealTime, OptionError } from "@gossip-glomers/engine";
 import {
   countRows,
   createStyle,
@@ -12,15 +13,16 @@ import {
   type TestResult,
   wrapText,
 } from "@gossip-glomers/report/terminal";
-import { getCliName } from "../../cli/cli-name.ts";
-import type { Context } from "../../cli/context.ts";
-import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { getGoal } from "@gossip-glomers/runner/parts/part-options";
+import { createLocationResolver } from "@gossip-glomers/runner/result/locate";
+import { warnOfLargeStore } from "@gossip-glomers/runner/store/size";
+import { buildCheckCommand } from "../../print/print-run.ts";
+import { introduceEntries, listProgramCommands, suggestEntry } from "../../program/ask-for-program.ts";
 import { toResultProgram } from "../../program/describe-program.ts";
-import { introduceEntries, listProgramCommands, suggestEntry } from "../../program/find/ask-for-program.ts";
-import { adviseOnFalseStart, type FalseStart, findFallback } from "../../program/find/wrong-guess.ts";
-import { createLocationResolver } from "../../result/locate.ts";
-import { buildCheckCommand } from "../../run/print-run.ts";
-import { warnOfLargeStore } from "../../store/size.ts";
+import { adviseOnFalseStart, type FalseStart, findFallback } from "../../program/wrong-guess.ts";
+import type { Context } from "../../terminal/context.ts";
+import { type ExitCode, exitCode } from "../../terminal/exit-code.ts";
 import {
   askWhichProgram,
   identifyQuestion,
@@ -32,7 +34,6 @@ import {
 import { isSolutionTable } from "../assign/solutions.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { findNextPart, listSharedWords } from "../course/next-step.ts";
-import { getGoal } from "../part-options.ts";
 import type { DecidedPart, TimedResult } from "../part-result.ts";
 import { hasStarted, type ProgramOutcome } from "../run/run-programs.ts";
 import { addUnsolvedParts, exitCodeForResults, sortByPart } from "../run/tabulate.ts";

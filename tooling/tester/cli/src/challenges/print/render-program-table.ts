@@ -1,8 +1,8 @@
 /** Shows which program solves which part, and why. */
-import type { Part } from "@gossip-glomers/engine";
+import type { Part } from "@gossip-glomers/challenges";
+import type { ChosenProgram, NoChoice } from "@gossip-glomers/programs/find/choose-program";
+import { isNamedForGoal } from "@gossip-glomers/programs/find/discovery/rank-programs";
 import { explainChoice, formatSubject } from "../../program/describe-program.ts";
-import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
-import { isNamedForGoal } from "../../program/find/discovery/rank-programs.ts";
 import type { ProgramTable } from "../assign/assign-programs.ts";
 
 interface TableLine {

@@ -1,4 +1,4 @@
-import { PARTS } from "@gossip-glomers/engine";
+import { PARTS } from "@gossip-glomers/challenges";
 import { expect, it } from "vitest";
 import { getPart } from "../results.fixture.ts";
 import { HINT_COUNT, renderGoal, renderHint, renderTask } from "./render-task.ts";

@@ -1,5 +1,11 @@
 /** Renders a part's task and its hints for the terminal. */
-import { formatMetric, getTask, type MetricName, type Part, type Requirement } from "@gossip-glomers/engine";
+import {
+  formatMetric,
+  getTask,
+  type MetricName,
+  type Part,
+  type Requirement,
+} from "@gossip-glomers/challenges";
 import {
   formatExamples,
   type Reference,
@@ -7,10 +13,10 @@ import {
   workloadReferences,
 } from "@gossip-glomers/protocol/internal/reference";
 import { createStyle, type PartStatus, renderStatusSuffix, wrapText } from "@gossip-glomers/report/terminal";
-import { getCliName } from "../../cli/cli-name.ts";
-import { labelCommand, layOutCommand } from "../../cli/command-layout.ts";
-import type { Output } from "../../cli/context.ts";
-import { getWorkload } from "../part-options.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { getWorkload } from "@gossip-glomers/runner/parts/part-options";
+import { labelCommand, layOutCommand } from "../../terminal/command-layout.ts";
+import type { Output } from "../../terminal/context.ts";
 
 type Screen = Pick<Output, "columns" | "colours" | "interactive">;
 

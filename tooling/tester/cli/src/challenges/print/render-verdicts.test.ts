@@ -1,6 +1,6 @@
-import type { Part } from "@gossip-glomers/engine";
+import type { Part } from "@gossip-glomers/challenges";
+import type { ChosenProgram, NoChoice } from "@gossip-glomers/programs/find/choose-program";
 import { expect, it } from "vitest";
-import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
 import { getPart } from "../results.fixture.ts";
 import { renderVerdicts } from "./render-verdicts.ts";
 

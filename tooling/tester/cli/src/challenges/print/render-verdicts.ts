@@ -1,4 +1,6 @@
 /** Summarises the verdicts for all parts in a repository. */
+
+import type { NoChoice } from "@gossip-glomers/programs/find/choose-program";
 import {
   createStyle,
   escapeControls,
@@ -7,9 +9,8 @@ import {
   wrapText,
 } from "@gossip-glomers/report/terminal";
 import picocolors from "picocolors";
-import { getCommandColumns } from "../../cli/command-layout.ts";
-import type { Output } from "../../cli/context.ts";
-import type { NoChoice } from "../../program/find/choose-program.ts";
+import { getCommandColumns } from "../../terminal/command-layout.ts";
+import type { Output } from "../../terminal/context.ts";
 import { listUnassigned, type ProgramTable } from "../assign/assign-programs.ts";
 
 export const VERDICT_LABELS = {

@@ -9,17 +9,17 @@
 import { fork } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
+import { createProgram } from "@gossip-glomers/programs/program";
+import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
 import { killMarked, markNodes } from "@gossip-glomers/simulator/node";
-import type { Context } from "../../cli/context.ts";
 import { interruptOnDisconnect, receiveTask, serveOnlyTask } from "../../process/child-side.ts";
 import { requestOnlyTask, sendTask } from "../../process/parent-side.ts";
-import { createProgram } from "../../program/program.ts";
 import { toSurroundings } from "../../program/surroundings.ts";
 import { TailBuffer } from "../../tail-buffer.ts";
+import type { Context } from "../../terminal/context.ts";
 import { createErrorResult, type PartResult } from "../part-result.ts";
 import type { PartProgress, ProgressListener } from "./part-progress.ts";
 import { runPart } from "./run-part.ts";
-import type { PartContext, PartTask } from "./task.ts";
 
 interface ChildTask extends PartTask {
   /** Tags the nodes' processes, so that the parent can kill them if the child dies first. */

@@ -1,20 +1,15 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  createCrashedOutcome,
-  decide,
-  getFirstConditions,
-  parseTestArguments,
-  planRuns,
-} from "@gossip-glomers/engine";
+import { decide, getFirstConditions, planRuns } from "@gossip-glomers/challenges";
+import { createCrashedOutcome, parseTestArguments } from "@gossip-glomers/engine";
+import { type ExecutedRun, listEvidence } from "@gossip-glomers/runner/parts/execute-plan";
+import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
 import { expect, it, onTestFinished } from "vitest";
-import { Interruption } from "../../cli/interruption.ts";
-import { createBuiltInTest } from "../../run/test.ts";
+import { Interruption } from "../../terminal/interruption.ts";
 import { getPart } from "../results.fixture.ts";
-import { type ExecutedRun, listEvidence } from "./execute-plan.ts";
 import { explainVerdict } from "./explain-verdict.ts";
-import type { PartContext, PartTask } from "./task.ts";
 
 const PART = getPart("1");
 const TEST = createBuiltInTest(

@@ -2,39 +2,40 @@
  * Stores and reports the run that decided the verdict. Experiments and shrinking happen here, once the
  * verdict is known.
  */
+
+import {
+  describeInterference,
+  hasEndedInStorm,
+  listLimitWitness,
+  type Verdict,
+} from "@gossip-glomers/challenges";
 import {
   explainRequirementViolation,
   type Finding,
   hasExecution,
   showsException,
 } from "@gossip-glomers/diagnostics";
-import {
-  describeInterference,
-  hasEndedInStorm,
-  listLimitWitness,
-  type Verdict,
-} from "@gossip-glomers/engine";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
 import {
   describeCloseVerdict,
   describeMissedLimits,
   explainMissedLimits,
   type ResultFinding,
 } from "@gossip-glomers/report/terminal";
-import { explainFailure } from "../../explain/explain-failure.ts";
-import type { SourceLineOptions } from "../../explain/source-lines.ts";
-import { displayPath } from "../../files.ts";
-import { describeRun } from "../../result/describe-run.ts";
-import { findLogs } from "../../run/find-logs.ts";
-import { renderEarlyHeadline } from "../../run/format-progress.ts";
-import { SEEKING_CAUSE, SHRINKING } from "../../run/progress.ts";
-import type { CompletedRun } from "../../run/run-test.ts";
-import { writePartFile } from "../../store/part-file.ts";
-import { writePage } from "../../store/write-page.ts";
+import { explainFailure } from "@gossip-glomers/runner/explain/explain-failure";
+import type { SourceLineOptions } from "@gossip-glomers/runner/explain/source-lines";
+import type { ExecutedRun } from "@gossip-glomers/runner/parts/execute-plan";
+import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
+import { describeRun } from "@gossip-glomers/runner/result/describe-run";
+import { findLogs } from "@gossip-glomers/runner/run/find-logs";
+import { renderEarlyHeadline } from "@gossip-glomers/runner/run/format-progress";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
+import { writePartFile } from "@gossip-glomers/runner/store/part-file";
+import { writePage } from "@gossip-glomers/runner/store/write-page";
+import { SEEKING_CAUSE, SHRINKING } from "../../print/progress.ts";
 import { EMPTY_REPORT, type Report } from "../part-result.ts";
-import type { ExecutedRun } from "./execute-plan.ts";
 import type { ProgressListener } from "./part-progress.ts";
 import { renderFailure } from "./render-failure.ts";
-import type { PartContext, PartTask } from "./task.ts";
 import { warnOfUnansweredRequests } from "./unanswered.ts";
 import { describeUntested } from "./untested.ts";
 import { addWarning, listException, listFindings, listWarnings, warnOfAdvisoryTest } from "./warnings.ts";

@@ -1,5 +1,5 @@
 /** Determines which failure comes first in challenge order, although parts may finish in any order. */
-import { PART_IDS } from "@gossip-glomers/engine";
+import { PART_IDS } from "@gossip-glomers/challenges";
 
 export class FailureOrder {
   /** For each started part, a promise that resolves to true if the part fails. */

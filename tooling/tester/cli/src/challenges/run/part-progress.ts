@@ -1,7 +1,8 @@
 /** The progress of a challenge, and its text for a terminal and for a pipe. */
-import { renderBar } from "../../run/progress.ts";
+
+import type { RunProgress } from "@gossip-glomers/runner/parts/run-progress";
+import { renderBar } from "../../print/progress.ts";
 import type { Decision } from "../part-result.ts";
-import type { RunProgress } from "./run-progress.ts";
 
 /** Must be JSON-serializable, because a child process may send it. */
 export interface PartProgress extends RunProgress {

@@ -3,9 +3,9 @@
  * for later commands.
  */
 import { needsRealTime } from "@gossip-glomers/engine";
-import type { Context } from "../../cli/context.ts";
-import type { BuiltProgram } from "../../program/resolve-program.ts";
+import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
 import { resolveWithProgress, showBuild } from "../../program/show-build.ts";
+import type { Context } from "../../terminal/context.ts";
 import type { Assignment } from "../assign/assign-programs.ts";
 import { rememberIfNamed } from "../assign/remember-program.ts";
 import { addAliases } from "../passed-parts.ts";

@@ -1,4 +1,13 @@
 /** Renders the report of a failed challenge. */
+
+import {
+  type Evidence,
+  findLeadingRace,
+  listRequirements,
+  type Part,
+  type PlannedRun,
+  type Verdict,
+} from "@gossip-glomers/challenges";
 import {
   abridgeFindings,
   describeLoggedErrors,
@@ -6,15 +15,7 @@ import {
   hasExecution,
   render as renderPhrase,
 } from "@gossip-glomers/diagnostics";
-import {
-  type Evidence,
-  findLeadingRace,
-  listRequirements,
-  type Part,
-  type PlannedRun,
-  type RunResult,
-  type Verdict,
-} from "@gossip-glomers/engine";
+import type { RunResult } from "@gossip-glomers/engine";
 import type { Headline } from "@gossip-glomers/report";
 import {
   createStyle,
@@ -34,15 +35,15 @@ import {
   type ShrunkRun,
   wrapText,
 } from "@gossip-glomers/report/terminal";
-import { getCommandColumns } from "../../cli/command-layout.ts";
-import { buildCheckCommand } from "../../run/print-run.ts";
-import { warnOfRealModules } from "../../run/real-modules.ts";
-import type { CompletedRun } from "../../run/run-test.ts";
-import { debugCommandFor } from "../../store/blame.ts";
-import { readCodeFile } from "../../store/code-file.ts";
-import { writePage } from "../../store/write-page.ts";
+import type { Presentation } from "@gossip-glomers/runner/parts/task";
+import { warnOfRealModules } from "@gossip-glomers/runner/run/real-modules";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
+import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
+import { readCodeFile } from "@gossip-glomers/runner/store/code-file";
+import { writePage } from "@gossip-glomers/runner/store/write-page";
+import { buildCheckCommand } from "../../print/print-run.ts";
+import { getCommandColumns } from "../../terminal/command-layout.ts";
 import type { Report } from "../part-result.ts";
-import type { Presentation } from "./task.ts";
 
 interface Failure {
   readonly part: Part;

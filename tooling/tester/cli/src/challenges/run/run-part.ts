@@ -1,16 +1,16 @@
 /** Runs one challenge in this process: plan, execute, decide, explain. */
-import { decide } from "@gossip-glomers/engine";
-import { displayPath } from "../../files.ts";
-import { detectFalseStart } from "../../program/find/wrong-guess.ts";
-import type { Program } from "../../program/program.ts";
-import type { TestSubject } from "../../program/resolved-subject.ts";
+import { decide } from "@gossip-glomers/challenges";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
+import type { Program } from "@gossip-glomers/programs/program";
+import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
+import { listEvidence } from "@gossip-glomers/runner/parts/execute-plan";
+import { makeRuns } from "@gossip-glomers/runner/parts/make-runs";
+import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
+import { detectFalseStart } from "../../program/wrong-guess.ts";
 import { EMPTY_REPORT, type PartResult, type Report } from "../part-result.ts";
-import { listEvidence } from "./execute-plan.ts";
 import { explainVerdict, getShownRun } from "./explain-verdict.ts";
-import { makeRuns } from "./make-runs.ts";
 import type { ProgressListener } from "./part-progress.ts";
 import { warnOfStart } from "./start-warning.ts";
-import type { PartContext, PartTask } from "./task.ts";
 import { keepReplacedRuns } from "./unrepeated-failures.ts";
 import { addWarning } from "./warnings.ts";
 

@@ -5,10 +5,11 @@
 
 import { availableParallelism } from "node:os";
 import { relative } from "node:path";
-import { OptionError, type Part } from "@gossip-glomers/engine";
-import type { Context } from "../../cli/context.ts";
-import { isCommandLine } from "../../program/command-line.ts";
-import type { BuiltProgram } from "../../program/resolve-program.ts";
+import type { Part } from "@gossip-glomers/challenges";
+import { OptionError } from "@gossip-glomers/engine";
+import { isCommandLine } from "@gossip-glomers/host/build/command-line";
+import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
+import type { Context } from "../../terminal/context.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { createErrorResult, type PartResult, type PartResults } from "../part-result.ts";
 import { runPartInChild } from "./child-process.ts";

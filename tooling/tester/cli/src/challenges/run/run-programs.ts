@@ -1,14 +1,15 @@
 /** Builds the programs of a table, runs each on its parts, and records its passes. */
 
 import { basename, resolve } from "node:path";
-import { OptionError, withoutTargets } from "@gossip-glomers/engine";
+import { withoutTargets } from "@gossip-glomers/challenges";
+import { OptionError } from "@gossip-glomers/engine";
+import { findLanguage } from "@gossip-glomers/programs/detect-language";
+import { isUnedited } from "@gossip-glomers/programs/inputs/snapshot";
+import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
-import type { Context } from "../../cli/context.ts";
-import { type FalseStart, isKnownNode } from "../../program/find/wrong-guess.ts";
-import { isUnedited } from "../../program/inputs/snapshot.ts";
-import type { BuiltProgram } from "../../program/resolve-program.ts";
-import { findLanguage } from "../../program/runtimes/detect.ts";
-import { prepareStore } from "../../store/prepare-store.ts";
+import { prepareStore } from "@gossip-glomers/runner/store/prepare-store";
+import { type FalseStart, isKnownNode } from "../../program/wrong-guess.ts";
+import type { Context } from "../../terminal/context.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import type { PartResults } from "../part-result.ts";

@@ -1,7 +1,7 @@
-import { type Cause, type Evidence, PARTS } from "@gossip-glomers/engine";
+import { type Cause, type Evidence, PARTS } from "@gossip-glomers/challenges";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { Interruption } from "../../cli/interruption.ts";
-import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
+import { Interruption } from "../../terminal/interruption.ts";
+import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
 import { createErrorResult } from "../part-result.ts";
 import { createResult } from "../results.fixture.ts";
 import { scheduleParts } from "./schedule-parts.ts";

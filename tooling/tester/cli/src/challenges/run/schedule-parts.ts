@@ -2,22 +2,22 @@
  * Schedules challenges, shows their progress, and prints each verdict as soon as it is known. The caller supplies the
  * function that runs a challenge, on our simulator or on Maelstrom.
  */
-import type { Overlap, Part, Verdict } from "@gossip-glomers/engine";
+import type { Overlap, Part, Verdict } from "@gossip-glomers/challenges";
 import {
   describeMeasures,
   renderOverviewFigures,
   renderOverviewHeading,
   renderOverviewLine,
 } from "@gossip-glomers/report/terminal";
+import { listNodes } from "@gossip-glomers/runner/parts/part-options";
+import type { PartContext } from "@gossip-glomers/runner/parts/task";
+import { Semaphore } from "@gossip-glomers/runner/run/semaphore";
 import picocolors from "picocolors";
-import type { Context } from "../../cli/context.ts";
-import { Semaphore } from "../../run/semaphore.ts";
-import { listNodes } from "../part-options.ts";
+import type { Context } from "../../terminal/context.ts";
 import type { DecidedPart, Decision, PartResult, PartResults, TimedResult } from "../part-result.ts";
 import { OrderedPrinter } from "./ordered-printer.ts";
 import { type PartProgress, type ProgressListener, renderForPipe } from "./part-progress.ts";
 import { StatusBoard } from "./status-board.ts";
-import type { PartContext } from "./task.ts";
 
 /** Fits the longest id, `3d+f`, and a gap. */
 const ID_COLUMN_WIDTH = 6;

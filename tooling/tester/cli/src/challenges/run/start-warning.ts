@@ -3,16 +3,16 @@
  * because the user may build the node first.
  */
 import { needsRealTime } from "@gossip-glomers/engine";
+import type { StartProblem, TryStart } from "@gossip-glomers/host/runtime";
+import type { Program } from "@gossip-glomers/programs/program";
+import { resolveSubjectPath } from "@gossip-glomers/programs/resolve-subject";
+import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
-import type { Program } from "../../program/program.ts";
-import { resolveSubjectPath } from "../../program/resolve-subject.ts";
-import type { TestSubject } from "../../program/resolved-subject.ts";
-import type { StartProblem, TryStart } from "../../program/runtimes/runtime.ts";
-import { tryStart } from "../../run/try-start.ts";
-import { listNodes } from "../part-options.ts";
-import type { ExecutedRun } from "./execute-plan.ts";
-import { mayChangeMachine } from "./process-run.ts";
-import type { PartContext, PartTask } from "./task.ts";
+import type { ExecutedRun } from "@gossip-glomers/runner/parts/execute-plan";
+import { listNodes } from "@gossip-glomers/runner/parts/part-options";
+import { mayChangeMachine } from "@gossip-glomers/runner/parts/process-run";
+import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
+import { tryStart } from "@gossip-glomers/runner/run/try-start";
 
 export async function warnOfStart(
   { part, subject, isVirtualOnly, isOfficialOnly, presentation }: PartTask,

@@ -1,7 +1,7 @@
-import { nameRun, PARTS, planRuns } from "@gossip-glomers/engine";
+import { nameRun, PARTS, planRuns } from "@gossip-glomers/challenges";
+import { captionRun } from "@gossip-glomers/runner/parts/run-progress";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
-import { captionRun } from "./run-progress.ts";
+import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
 import { StatusBoard } from "./status-board.ts";
 
 beforeEach(() => void vi.useFakeTimers());

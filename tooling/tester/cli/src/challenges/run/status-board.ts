@@ -2,7 +2,7 @@
  * Shows the status of running parts in a terminal. A step that reports nothing for a while gets an
  * elapsed-time counter.
  */
-import type { Output } from "../../cli/context.ts";
+import type { Output } from "../../terminal/context.ts";
 import { type PartProgress, renderForTerminal } from "./part-progress.ts";
 
 const REDRAW_INTERVAL_MS = 1_000;

@@ -1,7 +1,7 @@
-import type { Evidence } from "@gossip-glomers/engine";
+import type { Evidence } from "@gossip-glomers/challenges";
 import { type PartSummary, renderScreenSummary } from "@gossip-glomers/report/terminal";
 import { expect, it } from "vitest";
-import { exitCode } from "../../cli/exit-code.ts";
+import { exitCode } from "../../terminal/exit-code.ts";
 import { createErrorResult, type PartResult } from "../part-result.ts";
 import { createResult, getPart } from "../results.fixture.ts";
 import { exitCodeForResults, tabulateParts } from "./tabulate.ts";

@@ -6,9 +6,9 @@ import {
   noOtherMetrics,
   PART_IDS,
   type Part,
-} from "@gossip-glomers/engine";
+} from "@gossip-glomers/challenges";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
-import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+import { type ExitCode, exitCode } from "../../terminal/exit-code.ts";
 import { listUnassigned, type ProgramTable } from "../assign/assign-programs.ts";
 import type { PartResults } from "../part-result.ts";
 

@@ -2,10 +2,11 @@
  * Warns about unanswered requests in a passing part. They do not fail it, because a timeout is consistent
  * with any history.
  */
+
+import { nameRun } from "@gossip-glomers/challenges";
 import { describeUnansweredRequests, render } from "@gossip-glomers/diagnostics";
-import { nameRun } from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
-import type { ExecutedRun } from "./execute-plan.ts";
+import type { ExecutedRun } from "@gossip-glomers/runner/parts/execute-plan";
 
 /**
  * Describes the first run with unanswered requests. Skips extra tests whose failure was excused, because

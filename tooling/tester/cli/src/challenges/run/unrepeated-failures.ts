@@ -2,16 +2,16 @@
 import {
   type Cause,
   decide,
-  describeSuspension,
   type Evidence,
   nameRun,
   type Part,
   type RunName,
-} from "@gossip-glomers/engine";
+} from "@gossip-glomers/challenges";
+import { describeSuspension } from "@gossip-glomers/engine";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
-import { displayPath } from "../../files.ts";
-import { describeRun } from "../../result/describe-run.ts";
-import type { ExecutedRun, MadeAttempt } from "./execute-plan.ts";
+import type { ExecutedRun, MadeAttempt } from "@gossip-glomers/runner/parts/execute-plan";
+import { describeRun } from "@gossip-glomers/runner/result/describe-run";
 
 const DATA_DIR_ADVICE = "GLOMERS_DATA_DIR is a folder that no other run uses.";
 

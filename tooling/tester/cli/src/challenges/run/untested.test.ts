@@ -1,7 +1,7 @@
 import { createCrashedOutcome, parseTestArguments } from "@gossip-glomers/engine";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
+import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
 import { expect, it } from "vitest";
-import type { CompletedRun } from "../../run/run-test.ts";
-import { createBuiltInTest } from "../../run/test.ts";
 import { describeUntested } from "./untested.ts";
 
 /**

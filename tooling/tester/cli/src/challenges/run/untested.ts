@@ -1,7 +1,7 @@
 import { extname } from "node:path";
-import { type Evidence, nameRun } from "@gossip-glomers/engine";
+import { type Evidence, nameRun } from "@gossip-glomers/challenges";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 import { NS_PER_SECOND } from "@gossip-glomers/trace";
-import type { CompletedRun } from "../../run/run-test.ts";
 
 /** JavaScript runs one handler at a time, so it has no races between threads. */
 const SINGLE_THREADED_EXTENSIONS = [".js", ".mjs", ".cjs", ".ts"];

@@ -1,6 +1,7 @@
 /** Formats the warnings from a challenge's runs. */
+
+import { isAdvisory, nameRun } from "@gossip-glomers/challenges";
 import { type Finding, getTraits, showsException } from "@gossip-glomers/diagnostics";
-import { isAdvisory, nameRun } from "@gossip-glomers/engine";
 import {
   countFurtherCases,
   createStyle,
@@ -9,12 +10,12 @@ import {
   type ResultFinding,
   renderCode,
 } from "@gossip-glomers/report/terminal";
-import { describeRun } from "../../result/describe-run.ts";
-import type { CompletedRun } from "../../run/run-test.ts";
-import { recordException } from "../../run/save-code.ts";
+import { recordException } from "@gossip-glomers/runner/explain/save-code";
+import type { ExecutedRun } from "@gossip-glomers/runner/parts/execute-plan";
+import type { Presentation } from "@gossip-glomers/runner/parts/task";
+import { describeRun } from "@gossip-glomers/runner/result/describe-run";
+import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 import type { Report } from "../part-result.ts";
-import type { ExecutedRun } from "./execute-plan.ts";
-import type { Presentation } from "./task.ts";
 
 const WAITS_FOR_SEQ_KV =
   "The nodes poll seq-kv until it catches up. Maelstrom's seq-kv catches up by chance, but sequential consistency does not guarantee that.";

@@ -1,15 +1,10 @@
 /** `glomers maelstrom challenges`: runs the official challenges on Maelstrom. */
 
 import { resolve } from "node:path";
-import {
-  flag,
-  integerFrom,
-  OptionError,
-  option,
-  PARTS,
-  textOption,
-  withoutVirtualTargets,
-} from "@gossip-glomers/engine";
+import { PARTS, withoutVirtualTargets } from "@gossip-glomers/challenges";
+import { flag, integerFrom, OptionError, option, textOption } from "@gossip-glomers/engine";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
+import { resolveBin } from "@gossip-glomers/programs/resolve-executable";
 import {
   renderParts,
   renderResults,
@@ -17,6 +12,9 @@ import {
   renderScreenSummary,
   resultsToJson,
 } from "@gossip-glomers/report/terminal";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { prepareOutputFile, writeOutputFile } from "@gossip-glomers/runner/store/output-files";
+import { prepareStore } from "@gossip-glomers/runner/store/prepare-store";
 import { printExactJson } from "@gossip-glomers/trace";
 import { listAssignments } from "../../challenges/assign/assign-programs.ts";
 import {
@@ -27,15 +25,10 @@ import {
 } from "../../challenges/assign/solutions.ts";
 import { scheduleParts } from "../../challenges/run/schedule-parts.ts";
 import { addUnsolvedParts, exitCodeForResults, tabulateParts } from "../../challenges/run/tabulate.ts";
-import { getCliName } from "../../cli/cli-name.ts";
-import { defineCommand } from "../../cli/command.ts";
-import { exitCode } from "../../cli/exit-code.ts";
-import { displayPath } from "../../files.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
 import { type MaelstromTask, runPartOnMaelstrom } from "../../maelstrom/run-part.ts";
-import { resolveBin } from "../../program/resolve-executable.ts";
-import { prepareOutputFile, writeOutputFile } from "../../store/output-files.ts";
-import { prepareStore } from "../../store/prepare-store.ts";
+import { defineCommand } from "../../terminal/command.ts";
+import { exitCode } from "../../terminal/exit-code.ts";
 
 export const maelstromChallenges = defineCommand({
   description:

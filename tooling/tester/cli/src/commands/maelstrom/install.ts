@@ -12,11 +12,11 @@ import {
 } from "@gossip-glomers/maelstrom";
 import { installMaelstrom } from "@gossip-glomers/maelstrom/install";
 import { defaultRelease, releaseNamed } from "@gossip-glomers/maelstrom/release";
-import { getCliName } from "../../cli/cli-name.ts";
-import { defineCommand } from "../../cli/command.ts";
-import { exitCode } from "../../cli/exit-code.ts";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { getHostEnvironment } from "../../maelstrom/requirements.ts";
-import { throttleProgress } from "../../run/progress.ts";
+import { throttleProgress } from "../../print/progress.ts";
+import { defineCommand } from "../../terminal/command.ts";
+import { exitCode } from "../../terminal/exit-code.ts";
 
 export const install = defineCommand({
   description:

@@ -3,12 +3,17 @@
 import { resolve } from "node:path";
 import { flag, OptionError, shellQuote, textOption } from "@gossip-glomers/engine";
 import { readSettings } from "@gossip-glomers/engine/stored";
+import { displayPath } from "@gossip-glomers/host/files/display-path";
 import { type CommandLine, LaunchError } from "@gossip-glomers/maelstrom";
+import { resolveBin } from "@gossip-glomers/programs/resolve-executable";
 import { fenceMarkdown } from "@gossip-glomers/report/terminal";
+import {
+  type OutputFile,
+  prepareOutputFile,
+  writeOutputFile,
+} from "@gossip-glomers/runner/store/output-files";
+import { prepareStore } from "@gossip-glomers/runner/store/prepare-store";
 import { flagValue } from "@gossip-glomers/trace";
-import { defineCommand } from "../../cli/command.ts";
-import { exitCode } from "../../cli/exit-code.ts";
-import { displayPath } from "../../files.ts";
 import { recheck, renderRecheck } from "../../maelstrom/recheck.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
 import {
@@ -22,9 +27,8 @@ import {
   readMaelstromVerdict,
   renderMaelstromVerdict,
 } from "../../maelstrom/verdict.ts";
-import { resolveBin } from "../../program/resolve-executable.ts";
-import { type OutputFile, prepareOutputFile, writeOutputFile } from "../../store/output-files.ts";
-import { prepareStore } from "../../store/prepare-store.ts";
+import { defineCommand } from "../../terminal/command.ts";
+import { exitCode } from "../../terminal/exit-code.ts";
 
 const OWN_OPTIONS_GROUP = "Options added by glomers:";
 

@@ -1,16 +1,15 @@
 /** Compares a run with the official limits of its challenge. */
 
-import { explainLatency, explainMessageCost, type RenderOptions, render } from "@gossip-glomers/diagnostics";
 import {
   formatMetric,
   isWithinBound,
   type MetricName,
   type Metrics,
   type Requirement,
-  type RunResult,
   readReportedMetrics,
-  splitShellWords,
-} from "@gossip-glomers/engine";
+} from "@gossip-glomers/challenges";
+import { explainLatency, explainMessageCost, type RenderOptions, render } from "@gossip-glomers/diagnostics";
+import { type RunResult, splitShellWords } from "@gossip-glomers/engine";
 import type { Run } from "@gossip-glomers/trace";
 import { getOfficialLimits, LIMIT_WORDING } from "./limits.ts";
 import type { LimitResult } from "./response.ts";

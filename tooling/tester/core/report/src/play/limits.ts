@@ -1,5 +1,5 @@
 /** The official limits of each step, in the lessons' words. `evaluate-limits.ts` measures them. */
-import { formatMetric, type MetricName, PARTS, type Requirement } from "@gossip-glomers/engine";
+import { formatMetric, type MetricName, PARTS, type Requirement } from "@gossip-glomers/challenges";
 import type { LimitResult } from "./response.ts";
 
 interface LimitWording {

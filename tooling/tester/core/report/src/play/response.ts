@@ -2,7 +2,7 @@
  * The response to a run request. The server of `glomers play --bin` sends it over HTTP, so it must be
  * serialisable as JSON.
  */
-import type { Evidence, MetricName } from "@gossip-glomers/engine";
+import type { Evidence, MetricName } from "@gossip-glomers/challenges";
 import type { PageData } from "../page-data.ts";
 
 export type RunResponse = (FinishedRun | StoppedRun) & { readonly evidence?: Evidence };

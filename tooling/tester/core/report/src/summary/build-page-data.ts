@@ -1,17 +1,17 @@
 /** Builds the data of a run's page from the judged run. */
 
-import { latencies, quantiles } from "@gossip-glomers/checkers";
-import { expandToWholeRun, preferWholeRun } from "@gossip-glomers/diagnostics";
 import {
   collectRunMetrics,
   formatMetric,
   gradeRun,
-  type JudgedRun,
   type MetricName,
   matchParts,
   type Part,
   withoutTargets,
-} from "@gossip-glomers/engine/data";
+} from "@gossip-glomers/challenges";
+import { latencies, quantiles } from "@gossip-glomers/checkers";
+import { expandToWholeRun, preferWholeRun } from "@gossip-glomers/diagnostics";
+import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { StoredPart } from "@gossip-glomers/engine/stored";
 import {
   type DatumRecord,

@@ -1,19 +1,18 @@
 /** Explains when CPU load may have affected a run, using the same rule as challenge grading. */
-import { diagnoseOverload, diagnoseSlowStart, type Finding, type Phrase } from "@gossip-glomers/diagnostics";
+
 import {
-  describeSuspension,
   describeWait,
   examineLoad,
   excuseMisses,
   excuseStart,
   gradeRun,
-  type MachineLoad,
   matchParts,
-  type RunResult,
   readReportedMetrics,
   type Wait,
   withoutTargets,
-} from "@gossip-glomers/engine/data";
+} from "@gossip-glomers/challenges";
+import { diagnoseOverload, diagnoseSlowStart, type Finding, type Phrase } from "@gossip-glomers/diagnostics";
+import { describeSuspension, type MachineLoad, type RunResult } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
 
 export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "results" | "run" | "machineLoad"> {

@@ -1,6 +1,7 @@
 /** One-sentence summaries of a run: its settings, its operations, and what a valid run achieved. */
-import type { JudgedRun } from "@gossip-glomers/engine/data";
-import { lookupNumber, type Path, type TestOptions } from "@gossip-glomers/engine/data";
+
+import { lookupNumber, type Path } from "@gossip-glomers/challenges";
+import type { JudgedRun, TestOptions } from "@gossip-glomers/engine/data";
 import type { DatumRecord, Operation, TraceHeader } from "@gossip-glomers/trace";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, pluralize } from "../format.ts";
 import type { Headline } from "../page-data.ts";

@@ -1,4 +1,4 @@
-import { gradeRun, PARTS, type ReportedMetricName } from "@gossip-glomers/engine";
+import { gradeRun, PARTS, type ReportedMetricName } from "@gossip-glomers/challenges";
 import { describe, expect, it } from "vitest";
 import { renderParts, renderResults, renderResultsMarkdown, resultsToJson } from "./challenge-table.ts";
 import type { PartSummary } from "./part-summary.ts";

@@ -6,7 +6,7 @@ import {
   type Metrics,
   type Part,
   type Requirement,
-} from "@gossip-glomers/engine/data";
+} from "@gossip-glomers/challenges";
 import { type ExactRecord, NS_PER_MS } from "@gossip-glomers/trace";
 import { formatSeconds } from "../format.ts";
 import { describeMeasures, requiresAvailability, selectMeasures } from "./describe-measures.ts";

@@ -3,8 +3,6 @@
  * by sending too many messages or by being too slow.
  */
 
-import type { Validity } from "@gossip-glomers/checkers";
-import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
 import {
   type CloseFigure,
   describeMeasure,
@@ -23,7 +21,9 @@ import {
   readReportedMetrics,
   type Verdict,
   withoutTargets,
-} from "@gossip-glomers/engine/data";
+} from "@gossip-glomers/challenges";
+import type { Validity } from "@gossip-glomers/checkers";
+import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
 import { NS_PER_MS, type Run } from "@gossip-glomers/trace";
 import { capitalize } from "../format.ts";
 import { describeMessage } from "../result/build-findings.ts";

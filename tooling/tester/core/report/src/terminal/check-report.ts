@@ -1,5 +1,6 @@
 /** Renders the output of `glomers check`: one run in full, several runs as a table, or JSON. */
 
+import { collectRunMetrics } from "@gossip-glomers/challenges";
 import type { Validity } from "@gossip-glomers/checkers";
 import {
   describeErrorsInLogs,
@@ -10,7 +11,6 @@ import {
   preferWholeRun,
   render,
 } from "@gossip-glomers/diagnostics";
-import { collectRunMetrics } from "@gossip-glomers/engine/data";
 import type { CheckedRun, Difference, StoredPart } from "@gossip-glomers/engine/stored";
 import {
   type Datum,

@@ -5,7 +5,7 @@ import {
   type MetricName,
   type Metrics,
   type Part,
-} from "@gossip-glomers/engine/data";
+} from "@gossip-glomers/challenges";
 
 type Measure = readonly [name: MetricName, value: number];
 

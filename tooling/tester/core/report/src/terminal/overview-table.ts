@@ -2,7 +2,7 @@
  * Renders the results of this project's solutions with one line for each part. The columns have fixed widths, so that
  * a line can be printed as soon as its part ends.
  */
-import { formatMetric, type Metrics, PARTS, type Part } from "@gossip-glomers/engine/data";
+import { formatMetric, type Metrics, PARTS, type Part } from "@gossip-glomers/challenges";
 import { wrapText } from "./text.ts";
 
 const GAP = "   ";

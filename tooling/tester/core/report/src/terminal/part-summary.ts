@@ -1,5 +1,5 @@
 /** The result of one part of the challenge table, and a summary of many. */
-import type { Grade, Metrics, Part } from "@gossip-glomers/engine/data";
+import type { Grade, Metrics, Part } from "@gossip-glomers/challenges";
 import { pluralize } from "../format.ts";
 
 /** These values appear in `--json`. */

@@ -6,9 +6,9 @@
  * is accurate.
  */
 
+import { wasStartCrowded } from "@gossip-glomers/challenges";
 import { abridgeFindings, describeUnforwardedError, preferWholeRun } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
-import { wasStartCrowded } from "@gossip-glomers/engine/data";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/trace";
 import { withExecutedLines } from "../code/cite-lines.ts";

@@ -1,7 +1,8 @@
 /** Renders the statistics of a run: operations, latencies, messages, and the names of its anomalies. */
 
+import { formatMetric, lookup, lookupNumber, type Path } from "@gossip-glomers/challenges";
 import { nameAnomaly } from "@gossip-glomers/diagnostics";
-import { formatMetric, type JudgedRun, lookup, lookupNumber, type Path } from "@gossip-glomers/engine/data";
+import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
 import { type Datum, type DatumRecord, EdnList, isVector, Keyword } from "@gossip-glomers/trace";
 import { formatSignificant, pluralize } from "../format.ts";

@@ -1,4 +1,4 @@
-import type { SimulatedSystem } from "../host/simulated-process.ts";
+import type { SimulatedSystem } from "../simulation/simulated-process.ts";
 import type { Identity } from "./fork-server.ts";
 
 const MIN_PID = 1_000;

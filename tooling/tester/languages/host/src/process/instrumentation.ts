@@ -1,5 +1,5 @@
 import type { Nanoseconds, SourceLocation } from "@gossip-glomers/trace";
-import type { Chunk } from "../host/simulated-process.ts";
+import type { Chunk } from "../simulation/simulated-process.ts";
 import type { Effect } from "./protocol.ts";
 
 /** A handler counts as blocked once it has waited this long, because its client has then given up. */

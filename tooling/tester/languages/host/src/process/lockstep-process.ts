@@ -8,8 +8,8 @@
 import { StringDecoder } from "node:string_decoder";
 import type { Scheduled } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds } from "@gossip-glomers/trace";
-import { toUserPath } from "../files.ts";
-import type { Chunk, SimulatedProcess, SimulatedSystem } from "../host/simulated-process.ts";
+import { toUserPath } from "../files/read-sources.ts";
+import type { Chunk, SimulatedProcess, SimulatedSystem } from "../simulation/simulated-process.ts";
 import { type Channel, interruptSlowProcess, ProcessLost } from "./channel.ts";
 import { ServerFailed } from "./fork-server.ts";
 import type { ProcessInstrumentation } from "./instrumentation.ts";

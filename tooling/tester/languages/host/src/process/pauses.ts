@@ -3,8 +3,8 @@
  * out.
  */
 import type { Nanoseconds, Preemption } from "@gossip-glomers/trace";
-import { PreemptionSchedule } from "../host/preemption-schedule.ts";
-import type { SimulatedSystem } from "../host/simulated-process.ts";
+import { PreemptionSchedule } from "../simulation/preemption-schedule.ts";
+import type { SimulatedSystem } from "../simulation/simulated-process.ts";
 import type { PlannedPause } from "./instrumentation.ts";
 
 export class Pauses {

@@ -1,6 +1,6 @@
 /** Gives each job a worker that has loaded the program, and keeps that worker for the next job. */
 import { getOrAdd, type SourceFile } from "@gossip-glomers/trace";
-import { readImportedSource } from "../files.ts";
+import { readImportedSource } from "../files/read-sources.ts";
 import type { LoadableProgram } from "../loadable-program.ts";
 import { realTimers } from "../real-timers.ts";
 import { type CopyProject, type Turn, withScratchDirectory } from "./scratch-directory.ts";

@@ -3,8 +3,8 @@
 import type { MessagePort } from "node:worker_threads";
 import type { Recording, RunConfig } from "@gossip-glomers/engine";
 import { type Datum, printEdn, readEdn, type SavedFile } from "@gossip-glomers/trace";
-import type { IoReach } from "../host/io-reach.ts";
 import type { LoadableProgram } from "../loadable-program.ts";
+import type { IoReach } from "../simulation/io-reach.ts";
 import type { EventBatch } from "./event-batch.ts";
 
 export interface WorkerData {

@@ -1,2 +1,0 @@
-/** Gives the watchdog to a child process, which imports this file by its URL. */
-export { watchRun } from "./watchdog.ts";

@@ -1,2 +1,0 @@
-/** A separate entry point, so that the launcher loads it only in real time. */
-export { registerTypeScript } from "@gossip-glomers/host/register-typescript";

@@ -1,0 +1,172 @@
+/**
+ * Plain data types that describe one attempt at a challenge run: its conditions, and the facts that the retry
+ * rules use.
+ */
+import type { RealTimeNeed } from "@gossip-glomers/engine/data";
+
+/** A problem in the test environment that can make a correct node fail. */
+export type Cause =
+  /** The program needs something that virtual time does not have, such as a socket. */
+  | "unsupported feature"
+  /** The run is too large for virtual time. */
+  | "budget"
+  /** One of our simulated runtime APIs differs from the real API, and we do not know how. */
+  | "stand-in"
+  /** The node could not be tested as a process. See `Signs.obstacle`. */
+  | "obstacle"
+  /** We delayed some messages to test for a message storm. */
+  | "storm experiment"
+  | "short recovery"
+  /** The nodes found files that an earlier run left behind. */
+  | "old files"
+  /** The node ran as a real process, with an incomplete copy of the user's files. */
+  | "partial copy"
+  /** Another cluster ran at the same time. */
+  | "overlap"
+  /** The nodes were starved of CPU by other programs. */
+  | "load"
+  /** We could not handle the nodes' messages as fast as they were sent. */
+  | "overload";
+
+/** A one-off diagnostic run. Later attempts do not inherit its conditions. */
+type Control = "watch for real I/O" | "no faults" | "other seed" | "one at a time" | "first run";
+
+export interface Conditions {
+  /**
+   * `real in full` means real time without shortcuts. Such a run waits as long as a virtual-time run would,
+   * and ignores `hasShortRecovery` and `looksForStorm`.
+   */
+  readonly clock: "virtual" | "real" | "real in full";
+  readonly control: Control | null;
+  /** Whether the run may move to real time. False with `--virtual`. */
+  readonly mayMove: boolean;
+  /** Whether a run in virtual time ends early if real time would be faster. */
+  readonly hasBudget: boolean;
+  /** Whether an extra test in real time gets only one second to recover. */
+  readonly hasShortRecovery: boolean;
+  /**
+   * Whether a real-time run may delay messages to test for a message storm. Such a run also ends as soon as a
+   * node exits.
+   */
+  readonly looksForStorm: boolean;
+  /**
+   * Whether files from earlier runs stay visible in the program's folder. Applies to programs given as a
+   * command line.
+   */
+  readonly seesOldFiles: boolean;
+  /** Whether the run waits until no other cluster runs. */
+  readonly isAlone: boolean;
+}
+
+/**
+ * Facts about a finished attempt, from which the rules decide whether to retry. Facts that do not apply are
+ * omitted.
+ */
+export interface Signs {
+  /** Whether the attempt would fail the part, because of a problem, a missed limit or a late reply. */
+  readonly hasFailed: boolean;
+  /** Why the node could not be tested, for example because the program cannot run as a process. */
+  readonly obstacle?: string | undefined;
+  /** True if slowness cannot explain the failure, for example after a crash or a wrong answer. */
+  readonly isProven?: boolean;
+  /** The number of client requests that the busiest node received in the main phase. */
+  readonly requests?: number;
+  /**
+   * The `requests` count at the moment when a node crashed or gave a wrong answer. Set only for failures in
+   * the main phase.
+   */
+  readonly failedAfter?: number | undefined;
+
+  /** Whether a node exited or did not start, or the run had to be stopped. */
+  readonly hasCrashed?: boolean;
+  readonly hasSetupFailed?: boolean;
+  /** Whether we had to stop the run after setup, for example because of an endless loop. */
+  readonly wasStopped?: boolean;
+  /** Whether the run exceeded its time, memory or output limit. */
+  readonly hasExceededLimit?: boolean;
+  /** Whether the run was stopped during a message storm. */
+  readonly isStorm?: boolean;
+  /** Whether a stuck or very slow node could explain the failure. */
+  readonly mayBeStuck?: boolean;
+  /** A label for the failure. Used to check whether two attempts failed in the same way. */
+  readonly symptom?: string | undefined;
+  /** Whether the run had a fault or a preemption. */
+  readonly hasFaults?: boolean;
+
+  readonly realTimeNeed?: RealTimeNeed | undefined;
+  /** Whether the run had already found a bug when it exceeded its budget. */
+  readonly hasShownBug?: boolean;
+  /** Whether a node may be stuck on real I/O without its runtime having reported that. */
+  readonly mayAwaitRealIo?: boolean;
+  /**
+   * Whether a node may have caught an error from one of our Deno or Bun shims, and continued without
+   * crashing.
+   */
+  readonly mayHaveMetGap?: boolean;
+  /** Whether a node has used its simulated disk, which lacks the user's files. */
+  readonly hasUsedDisk?: boolean;
+
+  /** Whether we delayed messages to test for a message storm. */
+  readonly hasDelayedMessages?: boolean;
+  /** Whether the run used the short recovery period, and might pass with a longer one. */
+  readonly mayNeedLongerRecovery?: boolean;
+  /** Whether a request was never answered. */
+  readonly hasMissingReply?: boolean;
+  /** Whether nodes were still sending messages when a short recovery period would have ended. */
+  readonly sendsLate?: boolean;
+  /** A file in the program's folder that was written during the part, and may hold an earlier run's state. */
+  readonly writtenFile?: string | undefined;
+  /** Whether the nodes created no file in a retry with the written files hidden. Another program then wrote those. */
+  readonly writesNoFiles?: boolean;
+  /**
+   * Whether a file may have carried state between runs. Set if the file was read and written during the part,
+   * and we cannot hide it from the nodes (for example, its path is absolute).
+   */
+  readonly mayCarryFile?: boolean;
+  /**
+   * The path of a file that carries state between runs, because we cannot hide it. Set only if a fresh
+   * cluster read and wrote the file, and then failed.
+   */
+  readonly carriedFile?: string | undefined;
+  /**
+   * Set if the nodes may need a file that was too big to copy, even with our highest size limit. The text
+   * explains this to the user. We do not judge such a failure.
+   */
+  readonly copyGap?: string | undefined;
+  /**
+   * Whether another cluster ran at the same time. The two clusters may have shared a file, a port or CPUs.
+   */
+  readonly hasOverlapped?: boolean;
+  /** Describes how long the run waited for a CPU. Set only if that was long enough to explain the failure. */
+  readonly wait?: string | undefined;
+  /** Describes how much the nodes sent. Set only if we fell behind long enough to explain the failure. */
+  readonly overload?: string | undefined;
+}
+
+export interface Attempt {
+  readonly conditions: Conditions;
+  readonly signs: Signs;
+}
+
+/**
+ * A problem in the test environment that persisted through the retries. It may have caused the failure, so we
+ * do not judge the part.
+ */
+export interface Interference {
+  readonly cause: Cause;
+  readonly reason: string;
+}
+
+/** Returns the conditions of a part's first attempt. */
+export function getFirstConditions(clock: "virtual" | "real", mayMove = false): Conditions {
+  return {
+    clock,
+    control: null,
+    mayMove,
+    hasBudget: mayMove,
+    hasShortRecovery: true,
+    looksForStorm: true,
+    seesOldFiles: true,
+    isAlone: false,
+  };
+}

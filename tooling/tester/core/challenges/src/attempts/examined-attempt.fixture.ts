@@ -1,0 +1,42 @@
+import { type FindingKind, phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import { judgeRecording } from "@gossip-glomers/engine";
+import { parseTestArguments } from "@gossip-glomers/engine/data";
+import type { TraceEvent } from "@gossip-glomers/trace";
+import { PARTS, type Part } from "../challenges.ts";
+import type { Evidence } from "../evidence.ts";
+import { planRuns, type RunName } from "../plan.ts";
+import { getFirstConditions } from "./attempt.ts";
+import type { ExaminedAttempt } from "./signs.ts";
+
+export interface Failure {
+  readonly run?: RunName;
+  readonly events?: readonly TraceEvent[];
+  readonly finding?: FindingKind;
+  readonly evidence?: Partial<Evidence>;
+  /** The longest time for which the machine has stalled. */
+  readonly stallMs?: number;
+}
+
+/** Returns a failed attempt at a run of 3c, in real time. */
+export async function createFailure(failure: Failure): Promise<[Part, ExaminedAttempt]> {
+  const { run = "smoke", events = [], finding = "exited", evidence, stallMs = 0 } = failure;
+  const part = PARTS.find(({ id }) => id === "3c");
+  const planned = part && planRuns(part, { hasProcessRun: true }).find(({ name }) => name === run);
+  const options = parseTestArguments(["-w", "echo", "--bin", "node", "--node-count", "2"]);
+  const empty = await judgeRecording({ options, seed: 1 }, { events: [], crash: null, stopReason: null });
+  if (part === undefined || planned === undefined || empty.kind === "crashed")
+    throw new Error(`3c has no ${run} run`);
+
+  const findings = [plainFinding(finding, "error", { headline: phrase("case-unexplained") })];
+  const machineLoad = { seconds: 1, latestMs: stallMs, starvedSeconds: 0 };
+  const outcome = { ...empty, events, judged: { ...empty.judged, findings, machineLoad } };
+  return [
+    part,
+    {
+      planned,
+      conditions: getFirstConditions("real"),
+      evidence: { run, status: "invalid", problem: "invalid", metrics: [], machineLoad, ...evidence },
+      run: { outcome, options, seed: 1, machineLoad },
+    },
+  ];
+}

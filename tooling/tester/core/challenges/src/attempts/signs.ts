@@ -1,0 +1,173 @@
+/** Collects the facts about an attempt that are common to real and virtual time. */
+import { getTraits } from "@gossip-glomers/diagnostics";
+import type { RunOutcome, TestOptions } from "@gossip-glomers/engine/data";
+import { describeSuspension, provesBug } from "@gossip-glomers/engine/data";
+import { seconds } from "@gossip-glomers/simulator/vocabulary";
+import {
+  groupBy,
+  hasTimedOut,
+  isClient,
+  type MachineLoad,
+  type Nanoseconds,
+  type OperationEvent,
+  type Run,
+  type SendEvent,
+  type TraceEvent,
+} from "@gossip-glomers/trace";
+import type { Part } from "../challenges.ts";
+import { gradeFigures } from "../decide.ts";
+import type { Evidence } from "../evidence.ts";
+import { describeOverload, describeWait, excuseMisses } from "../machine-load.ts";
+import type { PlannedRun } from "../plan.ts";
+import type { Conditions, Signs } from "./attempt.ts";
+
+/** A finished attempt, before its `Signs` are computed. */
+export interface ExaminedAttempt {
+  readonly planned: PlannedRun;
+  readonly conditions: Conditions;
+  readonly evidence: Evidence;
+  readonly run: {
+    readonly outcome: RunOutcome;
+    readonly options: TestOptions;
+    readonly seed: number;
+    readonly machineLoad: MachineLoad | null;
+  };
+}
+
+/**
+ * Returns the facts that we can determine without a trace. If Maelstrom ran the test, no other facts are
+ * available.
+ */
+export function readSigns(part: Part, evidence: Evidence): Signs {
+  const { run, status, problem, metrics, excusingWait = null, machineLoad = null } = evidence;
+  const suspension = describeSuspension(machineLoad);
+  if (suspension !== null && !evidence.isProven)
+    return { hasFailed: true, wait: `the run was ${suspension}` };
+  // If the run has a problem, ignore its performance limits: only the problem needs an explanation.
+  if (problem !== null) {
+    // A valid run has a problem only if the node broke a rule of the challenge. That proves a bug.
+    const isProven = evidence.isProven === true || status === "valid";
+    return {
+      hasFailed: true,
+      isProven,
+      wait: excusingWait === null ? undefined : describeWait(excusingWait),
+      overload: evidence.overload && describeOverload(evidence.overload),
+    };
+  }
+  const limits = run === "official" ? gradeFigures(part, evidence) : null;
+  if (limits !== null && limits.shortfalls.length > 0) {
+    const wait = excuseMisses(machineLoad, limits.missed, new Map(metrics));
+    return { hasFailed: true, wait: wait === null ? undefined : describeWait(wait) };
+  }
+  // If a reply was late on a busy machine, report a failure to trigger a retry. Maelstrom ignores a node
+  // after a late reply. Only a retry on an idle machine can show whether the node was at fault.
+  if (evidence.hasExcusedDelay && machineLoad !== null)
+    return { hasFailed: true, wait: `timers were up to ${Math.ceil(machineLoad.latestMs)} ms late` };
+  return { hasFailed: false };
+}
+
+/** Extends `readSigns` with facts from the trace. */
+export function readTraceSigns(
+  part: Part,
+  evidence: Evidence,
+  { outcome, options }: Pick<ExaminedAttempt["run"], "outcome" | "options">,
+): Signs {
+  const { status, problem, stoppedBy, isProven } = evidence;
+  const signs = {
+    ...readSigns(part, evidence),
+    requests: countAtBusiestNode(listMainRequests(outcome.events)),
+    hasCrashed: status === "crashed",
+    hasSetupFailed: stoppedBy === "failed setup",
+    wasStopped: stoppedBy === "other error",
+    symptom: nameSymptom(evidence, outcome),
+  };
+  if (problem === null) return signs;
+  const failedAfter = countRequestsToFailure(outcome, options.timeLimitSeconds);
+  if (outcome.kind === "crashed") {
+    const { realTimeNeed, hasExceededLimit = false, isStorm = false } = outcome;
+    const crash = { ...signs, mayBeStuck: true, hasExceededLimit, isStorm };
+    // Omit `failedAfter` if the run stopped because it needs real time. The node did not fail, so the retry
+    // has no request count to match.
+    return realTimeNeed === undefined ? { ...crash, failedAfter } : { ...crash, realTimeNeed };
+  }
+  const { run, findings } = outcome.judged;
+  return {
+    ...signs,
+    failedAfter,
+    mayBeStuck: !isProven || [...run.operationEvents.values()].some(hasTimedOut),
+    hasMissingReply: findings.some((finding) => getTraits(finding).absence === "reply"),
+  };
+}
+
+/**
+ * Returns a name for what went wrong, even if the run was excused as "too short". That excuse means that one
+ * operation type never succeeded, but the run does not fail the part.
+ */
+function nameSymptom({ problem, excuse }: Evidence, outcome: RunOutcome): string | undefined {
+  if (problem === null) return excuse === "too short" ? excuse : undefined;
+  const [finding] = outcome.kind === "judged" ? outcome.judged.findings : [];
+  return finding?.severity === "error" ? finding.kind : problem;
+}
+
+/**
+ * Returns the interval between the main phase and the final operations, or 0 to 0 if there are no final
+ * operations.
+ */
+export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; until: Nanoseconds } {
+  const operations = [...operationEvents.values()].filter(({ op }) => op.process !== "nemesis");
+  const finalIndex = operations.findIndex(isFinal);
+  return { from: operations[finalIndex - 1]?.at ?? 0, until: operations[finalIndex]?.at ?? 0 };
+}
+
+/**
+ * Counts the requests that the busiest node received before the failure. A passing retry counts only if it
+ * handles at least as many requests.
+ *
+ * Returns undefined if the failure came after the main phase. No count is needed then: every passing run
+ * completes that phase, even though real-time runs usually serve slightly fewer requests.
+ */
+function countRequestsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
+  const requests = listMainRequests(outcome.events);
+  const failedAt = findTimeOfFailure(outcome);
+  const mainPhaseEnd = (requests[0]?.at ?? 0) + seconds(timeLimitSeconds);
+  return failedAt < mainPhaseEnd
+    ? countAtBusiestNode(requests.filter(({ at }) => at <= failedAt))
+    : undefined;
+}
+
+/** Returns infinity for a failure without a time, such as a lost value. */
+function findTimeOfFailure(outcome: RunOutcome): Nanoseconds {
+  const exit = outcome.events.find((event) => event.kind === "fault" && event.fault.fault === "exited");
+  if (exit !== undefined) return exit.at;
+  if (outcome.kind === "crashed") return outcome.events.at(-1)?.at ?? 0;
+  const times = outcome.judged.findings.filter(provesBug).map(({ at = Number.POSITIVE_INFINITY }) => at);
+  return Math.min(...times);
+}
+
+/**
+ * Returns the highest request count of any node. A crash depends on how many requests one node receives. The
+ * cluster's total would mislead, because a busy machine spreads requests more evenly across nodes.
+ */
+function countAtBusiestNode(requests: readonly SendEvent[]): number {
+  const requestsByNode = groupBy(requests, ({ dest }) => dest);
+  return Math.max(0, ...[...requestsByNode.values()].map(({ length }) => length));
+}
+
+/**
+ * Returns the client requests of the main phase, from the first operation until the final operations begin.
+ */
+function listMainRequests(events: readonly TraceEvent[]): readonly SendEvent[] {
+  const requests: SendEvent[] = [];
+  let hasBegun = false;
+  for (const event of events) {
+    if (event.kind === "send" && hasBegun && isClient(event.src)) requests.push(event);
+    if (event.kind !== "op" || event.op.process === "nemesis") continue;
+    if (isFinal(event)) break;
+    hasBegun = true;
+  }
+  return requests;
+}
+
+function isFinal({ op }: OperationEvent): boolean {
+  return op.final === true || op.seekToBeginning === true;
+}

@@ -1,0 +1,57 @@
+/**
+ * Collects facts about a virtual-time attempt for the retry rules. Some facts come from the trace, and the
+ * runner supplies the rest.
+ */
+
+import { judgeRecording } from "@gossip-glomers/engine";
+import { isWrongAnswer, provesBug } from "@gossip-glomers/engine/data";
+import type { Part } from "../challenges.ts";
+import type { Signs } from "./attempt.ts";
+import { type ExaminedAttempt, readTraceSigns } from "./signs.ts";
+
+interface VirtualTimeFacts {
+  /** Whether the run's options inject faults. */
+  readonly hasFaults: boolean;
+  /** Whether this runtime lets a node start real I/O without the simulator noticing. */
+  readonly mayHideRealIo: boolean;
+  /** Whether virtual time emulates the program's runtime, as it does for Deno and Bun. */
+  readonly isForeign: boolean;
+}
+
+export async function readVirtualTimeSigns(
+  part: Part,
+  { planned, conditions, evidence, run }: ExaminedAttempt,
+  { hasFaults, mayHideRealIo, isForeign }: VirtualTimeFacts,
+): Promise<Signs> {
+  const signs = readTraceSigns(part, evidence, run);
+  const mayHaveMetGap =
+    isForeign && signs.symptom !== undefined && !signs.hasCrashed && evidence.problem !== "storm";
+  // Count the run as failed if we suspect a bug in our runtime emulation. Such a bug may break one handler on
+  // every call, and an extra test would otherwise blame its own short duration.
+  if (!signs.hasFailed && !mayHaveMetGap) return signs;
+  const { outcome } = run;
+  const mayBeDelayed =
+    outcome.kind === "judged" &&
+    outcome.judged.interrupted === null &&
+    !outcome.judged.findings.some(isWrongAnswer);
+  const isOverBudget =
+    conditions.hasBudget && signs.realTimeNeed?.cause === "budget" && !signs.hasExceededLimit;
+  return {
+    ...signs,
+    hasFailed: true,
+    mayHaveMetGap,
+    hasUsedDisk: evidence.hasUsedIo === true,
+    hasFaults: hasFaults || outcome.events.some(({ kind }) => kind === "preempt"),
+    mayAwaitRealIo: mayHideRealIo && mayBeDelayed && signs.mayBeStuck === true,
+    // Search the partial trace for a bug only if the run is an extra test. Extra tests are stopped after
+    // their clients finish, and are small enough to check quickly.
+    hasShownBug: isOverBudget && planned.kind === "extra" && (await showsBug(run)),
+  };
+}
+
+/** Whether the partial trace of a stopped run already proves a bug. */
+async function showsBug({ options, seed, outcome: { events } }: ExaminedAttempt["run"]): Promise<boolean> {
+  const recording = { events, crash: null, stopReason: "stopped for its budget" };
+  const outcome = await judgeRecording({ options, seed }, recording);
+  return outcome.kind === "judged" && outcome.judged.findings.some(provesBug);
+}

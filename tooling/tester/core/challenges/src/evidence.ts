@@ -1,0 +1,210 @@
+/** Reduces one run of a challenge to the facts that its verdict rests on. */
+import { hasFlood } from "@gossip-glomers/checkers";
+import type { Finding } from "@gossip-glomers/diagnostics";
+import type { JudgedRun, RunOutcome, TestOptions } from "@gossip-glomers/engine/data";
+import {
+  describeSuspension,
+  getStatus,
+  hasFailed,
+  provesBug,
+  type Status,
+} from "@gossip-glomers/engine/data";
+import type { FatalMistake } from "@gossip-glomers/simulator";
+import { isService, type MachineLoad, type TraceEvent } from "@gossip-glomers/trace";
+import type { Interference } from "./attempts/attempt.ts";
+import { hasDemand, listRequirements, type Part } from "./challenges.ts";
+import { deriveMetrics } from "./derived-metrics.ts";
+import { findIgnoredRequests } from "./ignored-requests.ts";
+import { type ExtraTestVerdict, judgeExtraTest } from "./judge-extra-test.ts";
+import { examineLoad, excuseStart, type LoadEvidence } from "./machine-load.ts";
+import { exceedsBudget } from "./message-budget.ts";
+import {
+  collectRunMetrics,
+  DERIVED_METRIC_UNITS,
+  type DerivedMetricName,
+  type MetricName,
+  readReportedMetrics,
+} from "./metrics.ts";
+import { findServiceDependency } from "./own-transactions.ts";
+import type { PlannedRun, RunName } from "./plan.ts";
+import { findRequirementViolation, type LabelledViolation } from "./requirement-violation.ts";
+
+export type MetricEntries = readonly (readonly [MetricName, number | null])[];
+
+/** The facts about one run, as plain data that a worker can send. Fields that do not apply are omitted. */
+export interface Evidence extends LoadEvidence {
+  readonly run: RunName;
+  readonly status: Status;
+  /**
+   * Why the run fails the challenge, in a few words, or null. `decide` checks performance limits separately.
+   */
+  readonly problem: string | null;
+  /** Why the run was aborted. An aborted run has the status `crashed` even if no node crashed. */
+  readonly stoppedBy?: "failed setup" | "other error";
+  readonly metrics: MetricEntries;
+  /**
+   * Whether the run was stopped for sending too many messages. Its only metric is then a lower bound on
+   * `msgs/op`.
+   */
+  readonly isOverBudget?: boolean;
+  /** Whether a node's mistake ended the run early, which makes its metrics meaningless. */
+  readonly hasEndedEarly?: boolean;
+  /** The requirement that an otherwise valid run violated. */
+  readonly violation?: LabelledViolation;
+  /** Whether the run failed only because of a data race. All results were correct in that case. */
+  readonly isOnlyRace?: boolean;
+  /**
+   * Whether the problem is certainly a bug, because delays cannot explain it. Examples are a crash and a
+   * duplicate id.
+   */
+  readonly isProven?: boolean;
+  /** Set if an extra test did not pass, but is not held against the program. Gives the reason. */
+  readonly excuse?: Exclude<ExtraTestVerdict, "passed" | "failed"> | "needs more time";
+  /** Whether a node in virtual time has used a file or a socket. */
+  readonly hasUsedIo?: boolean;
+  /** Whether the run fell back from virtual time to real time. */
+  readonly hasMoved?: boolean;
+  /** Whether a node ignored every request of one type, such as all reads. A partition may explain this. */
+  readonly hasIgnoredRequests?: boolean;
+  /** Whether a service replied to a node. Set only if the challenge forbids waiting for a service. */
+  readonly hasUsedService?: boolean;
+  /** Whether a late reply was blamed on a busy machine rather than on the node. */
+  readonly hasExcusedDelay?: boolean;
+  readonly machineLoad?: MachineLoad | null;
+  /** A problem in the test environment that retries could not remove. */
+  readonly interference?: Interference | null;
+}
+
+export const PROBLEMS_BY_STATUS: { readonly [status in Status]: string | null } = {
+  valid: null,
+  invalid: "invalid",
+  unknown: "validity unknown",
+  crashed: "crash",
+};
+
+const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: string } = {
+  exit: "crash",
+  "broken handler": "invalid",
+};
+
+/**
+ * Adds a real-time run's CPU load to the evidence. Also records whether the load could have caused the
+ * problem.
+ */
+export function withLoad(evidence: Evidence, outcome: RunOutcome, machineLoad: MachineLoad | null): Evidence {
+  const { run, status } = evidence;
+  if (status === "unknown" && describeSuspension(machineLoad) !== null)
+    return { run, status, problem: PROBLEMS_BY_STATUS.unknown, metrics: [], machineLoad };
+  if (evidence.problem === null || machineLoad === null) return { ...evidence, machineLoad };
+  if (outcome.kind === "crashed") return { ...evidence, machineLoad, excusingWait: excuseStart(machineLoad) };
+  return { ...evidence, machineLoad, ...examineLoad(machineLoad, outcome.judged) };
+}
+
+export function examineRun(
+  part: Part,
+  planned: PlannedRun,
+  { outcome, options }: { readonly outcome: RunOutcome; readonly options: TestOptions },
+): Evidence {
+  const status = getStatus(outcome);
+  const { name: run, kind, budget } = planned;
+  if (run === "no services") {
+    const violation = outcome.kind === "judged" ? findServiceDependency(outcome.judged.run) : null;
+    const facts = { run, status, metrics: [], problem: null };
+    return violation === null ? facts : { ...facts, problem: violation.label, violation, isProven: true };
+  }
+  if (status === "unknown" && budget !== undefined && exceedsBudget(outcome.events, budget)) {
+    return {
+      run,
+      status,
+      problem: null,
+      metrics: [["msgs/op", budget.minMessagesPerOp]],
+      isOverBudget: true,
+    };
+  }
+
+  const evidence: Evidence = {
+    run,
+    status,
+    metrics: [...readReportedMetrics(outcome.results)],
+    isProven: isNodesFault(outcome),
+    ...(kind === "extra" ? examineExtraTest(outcome, options) : { problem: nameProblem(outcome) }),
+  };
+  if (outcome.kind === "crashed")
+    return { ...evidence, stoppedBy: outcome.hasSetupFailed ? "failed setup" : "other error" };
+
+  const { judged } = outcome;
+  const measured: Evidence = {
+    ...evidence,
+    ...(kind === "official" && { metrics: collectMetrics(part, judged, options.nodes) }),
+    hasUsedService: hasDemand(part, "own transactions") && outcome.events.some(isServiceReply),
+    isOnlyRace: findLeadingRace(outcome) !== null,
+    hasExcusedDelay: judged.hasExcusedDelay === true,
+  };
+  if (judged.fatalMistake !== undefined) {
+    return { ...measured, problem: PROBLEMS_BY_MISTAKE[judged.fatalMistake], hasEndedEarly: true };
+  }
+  // Maelstrom does not check the further requirements of a challenge's page.
+  if (measured.problem !== null || options.maelstromCompat) return measured;
+
+  const ignored = kind === "extra" ? null : findIgnoredRequests(judged.run);
+  const violation = findRequirementViolation(part, judged.run) ?? (planned.demandsAnswers ? ignored : null);
+  if (violation === null) return { ...measured, hasIgnoredRequests: ignored !== null };
+  return { ...measured, problem: violation.label, violation, isProven: true };
+}
+
+function isServiceReply(event: TraceEvent): boolean {
+  return event.kind === "send" && isService(event.src);
+}
+
+function examineExtraTest(outcome: RunOutcome, options: TestOptions): Pick<Evidence, "problem" | "excuse"> {
+  const verdict = judgeExtraTest(outcome, options);
+  if (verdict === "passed") return { problem: null };
+  if (verdict !== "failed") return { problem: null, excuse: verdict };
+  const status = getStatus(outcome);
+  return { problem: hasFailed(status) ? PROBLEMS_BY_STATUS[status] : "storm" };
+}
+
+function nameProblem(outcome: RunOutcome): string | null {
+  const status = getStatus(outcome);
+  return status === "unknown" && hasEndedInStorm(outcome) ? "storm" : PROBLEMS_BY_STATUS[status];
+}
+
+/** Whether the run was stopped before its verdict, and had a message storm. */
+export function hasEndedInStorm(outcome: RunOutcome): boolean {
+  if (outcome.kind === "crashed") return false;
+  const { interrupted, wasSuspended, run } = outcome.judged;
+  return interrupted !== null && wasSuspended !== true && hasFlood(run);
+}
+
+/** Returns the standard metrics, plus the trace-derived metrics that the challenge requires. */
+export function collectMetrics(
+  part: Part,
+  judged: Pick<JudgedRun, "results" | "run" | "countServerBytes">,
+  nodes: readonly string[],
+): MetricEntries {
+  const derivedNames = listRequirements(part)
+    .map(({ measure }) => measure)
+    .filter(isDerivedMetric);
+  return [...collectRunMetrics(judged), ...deriveMetrics(judged.run, nodes, new Set(derivedNames))];
+}
+
+function isDerivedMetric(name: MetricName): name is DerivedMetricName {
+  return Object.hasOwn(DERIVED_METRIC_UNITS, name);
+}
+
+function isNodesFault(outcome: RunOutcome): boolean {
+  if (outcome.kind === "crashed") return outcome.isNodesFault === true;
+  const { status, findings, fatalMistake } = outcome.judged;
+  if (fatalMistake !== undefined || status === "crashed" || hasEndedInStorm(outcome)) return true;
+  return status === "invalid" && findings.some(provesBug);
+}
+
+/**
+ * Returns the data race that failed the run. Returns null if the run also has a wrong result, which takes
+ * priority.
+ */
+export function findLeadingRace(outcome: RunOutcome): Finding | null {
+  if (outcome.kind === "crashed" || outcome.judged.status !== "invalid") return null;
+  const [first] = outcome.judged.findings;
+  return first?.kind === "data-race" ? first : null;
+}

@@ -1,0 +1,77 @@
+/** The rules of the challenges: which runs a part needs, when one is repeated, and whether the part passes. */
+export {
+  type Attempt,
+  type Cause,
+  type Conditions,
+  getFirstConditions,
+  type Interference,
+  type Signs,
+} from "./attempts/attempt.ts";
+export { lagsBehind, PACE_RECOVERY_SECONDS } from "./attempts/lag.ts";
+export {
+  hasShortRecovery,
+  type Overlap,
+  type RealTimeFacts,
+  readRealTimeSigns,
+  SHORT_RECOVERY_SECONDS,
+} from "./attempts/real-time-signs.ts";
+export {
+  type Attempts,
+  describeInterference,
+  doesPartMove,
+  getNextConditions,
+  type Settlement,
+  settle,
+} from "./attempts/settle.ts";
+export { readSigns } from "./attempts/signs.ts";
+export { ATTEMPT_TABLE } from "./attempts/table.ts";
+export { readVirtualTimeSigns } from "./attempts/virtual-time-signs.ts";
+export * from "./challenges.ts";
+export { type CloseFigure, findCloseFigures } from "./close-figures.ts";
+export { decide, findNextRun, isProcessRunDue, type Verdict } from "./decide.ts";
+export { deriveMetrics } from "./derived-metrics.ts";
+export {
+  collectMetrics,
+  type Evidence,
+  examineRun,
+  findLeadingRace,
+  hasEndedInStorm,
+  PROBLEMS_BY_STATUS,
+  withLoad,
+} from "./evidence.ts";
+export { EXTRA_TEST_LATENCY_MS, isAdvisory } from "./extra-tests.ts";
+export {
+  type Baseline,
+  describeMeasure,
+  formatRequirement,
+  type Grade,
+  gradeRun,
+  isWithinBound,
+  type LookUpMetrics,
+  noOtherMetrics,
+} from "./grade.ts";
+export { hasAnsweredRequest } from "./judge-extra-test.ts";
+export { listLimitWitness } from "./limit-witness.ts";
+export { IdleTrafficMeter, LatencyMeter, predictMessagesPerOp } from "./live-figures.ts";
+export {
+  ANY_NODE,
+  describeWait,
+  examineLoad,
+  excuseMisses,
+  excuseStart,
+  type Wait,
+  wasStartCrowded,
+} from "./machine-load.ts";
+export { matchParts, withDefaultPreemption, withVirtualTimeDefaults } from "./match-challenges.ts";
+export * from "./metrics.ts";
+export { nameRun } from "./name-run.ts";
+export { findNarrowPass, type NarrowPass } from "./narrow-pass.ts";
+export { getOfficialOptions } from "./official-options.ts";
+export {
+  listOfficialArguments,
+  type PlannedRun,
+  planRuns,
+  type RunName,
+} from "./plan.ts";
+export { findRequirementViolation, type LabelledViolation } from "./requirement-violation.ts";
+export { COURSE_ENDING, getTask, type Task } from "./tasks.ts";

@@ -1,0 +1,417 @@
+/**
+ * Groups the statements that a JavaScript process runs into executions. `instrument.ts` inserts the hook
+ * calls.
+ *
+ * A statement is attributed to the most recently decoded message, with three exceptions. A function that
+ * takes a message as an argument belongs to that message. A function keeps its message across an `await`. And
+ * a timer callback inherits the message of its enclosing function.
+ */
+
+import type { RunningCall } from "@gossip-glomers/host/record/calls";
+import {
+  type AccessKind,
+  covers,
+  createSendStatement,
+  type Draft,
+  type DraftLine,
+  listCallers,
+  MAIN_GOROUTINE,
+  type Statement,
+  toLineKey,
+} from "@gossip-glomers/host/record/drafts";
+import type { ProcessLog } from "@gossip-glomers/host/record/process-log";
+import type { ProcessObserver } from "@gossip-glomers/host/record/recorder";
+import { printExactJson, type SendEvent, type SourceLocation, typeOf } from "@gossip-glomers/trace";
+import type { SourceLocator } from "../run/source-locator.ts";
+import { Identities } from "./identities.ts";
+import { ReadingLoop } from "./reading-loop.ts";
+import { peek } from "./values.ts";
+
+/**
+ * The thread id for synchronous code. We avoid the id `MAIN_GOROUTINE`, because it is reserved for the thread
+ * that reads stdin.
+ */
+export const FIRST_THREAD = MAIN_GOROUTINE + 1;
+
+/** Limits on one statement's output in a code listing. The node's log keeps the full output. */
+const MAX_LOGGED_LINES = 10;
+const MAX_LOGGED_CHARS = 300;
+
+export interface ScriptStatement extends Statement {
+  /**
+   * File offsets identify the statement and its function, because one line may contain several statements or
+   * functions.
+   */
+  readonly offset: number;
+  readonly functionOffset: number;
+  readonly functionLine: number;
+  readonly isReturn: boolean;
+}
+
+interface KnownStatement {
+  readonly statement: ScriptStatement;
+  /** The execution in which the statement was last skipped, and the run's `lineCount` at that time. */
+  skippedIn: Draft | undefined;
+  skippedAt: number;
+}
+
+export class ScriptRecorder implements ProcessObserver {
+  /** The innermost call on the stack. */
+  running: RunningCall | undefined;
+  readonly #identities = new Identities();
+  readonly #log: ProcessLog;
+  readonly #locator: Pick<SourceLocator, "listStack">;
+  readonly #statements = new Map<string, KnownStatement>();
+  /** Functions that have forwarded a message for their caller, keyed by `toFunctionKey`. */
+  readonly #helpers = new Set<string>();
+  /** The sending lines that `#noteHelpers` has already processed, keyed by `toLineKey`. */
+  readonly #senders = new Set<string>();
+  /** Maps each decoded message, and also its body, to the execution that handles it. */
+  readonly #handlers = new WeakMap<object, Draft>();
+  /** The keys of `#handlers` that expect a reply. */
+  readonly #requests = new WeakSet<object>();
+  /**
+   * Executions that sent a message other than a reply. We keep all their loop iterations, because the report
+   * may cite a message from any iteration.
+   */
+  readonly #callers = new Set<Draft>();
+  /**
+   * Maps each unsent message to the execution that encoded it. We must remember the execution, because our
+   * library writes the message to stdout in a later turn.
+   */
+  readonly #encoders = new Map<string, Draft>();
+  readonly #sendingStatements = new Set<Statement>();
+  readonly #unread = new Set<unknown>();
+  readonly #reader: ReadingLoop;
+  #current: Draft | undefined;
+  /** The latest message that was decoded in this turn, and the segment that decoded it. */
+  #cause: { readonly draft: Draft; readonly segment: number } | undefined;
+  /**
+   * The caller's execution, saved when a call changes `#current`. For example, calling `reply(queued, body)`
+   * switches `#current` to the execution that handles `queued`.
+   */
+  #delegator: Draft | undefined;
+  #initialization: Draft | undefined;
+  #thread = FIRST_THREAD;
+  #lastThread = FIRST_THREAD;
+
+  constructor(log: ProcessLog, locator: Pick<SourceLocator, "listStack">) {
+    this.#log = log;
+    this.#locator = locator;
+    this.#reader = new ReadingLoop(log);
+  }
+
+  get latestDraft(): Draft | undefined {
+    return this.#current;
+  }
+
+  /** Called before a timer fires, or input arrives. */
+  beginTurn(): void {
+    this.#log.beginTurn();
+    this.running = undefined;
+    this.#cause = undefined;
+    this.#current = undefined;
+    this.#delegator = undefined;
+    this.#thread = FIRST_THREAD;
+  }
+
+  noteInput(message: number): void {
+    this.#unread.add(message);
+    this.#reader.noteInput(message);
+  }
+
+  /** @param line - the line of the `await` that suspended the call, or undefined when it resumes */
+  noteAwait(thread: number, line: DraftLine | undefined): void {
+    this.#reader.noteAwait(thread, line);
+    if (line === undefined) this.#log.waits.end(thread);
+    else this.#log.waits.begin(line);
+  }
+
+  addValue(line: DraftLine, name: string, text: string): void {
+    this.#log.addValue(line, { name, text });
+  }
+
+  /** See `access` in `hooks.ts`. */
+  addAccess(
+    line: DraftLine,
+    kind: AccessKind,
+    name: string,
+    [owner, root, ...keys]: readonly unknown[],
+  ): void {
+    const scope =
+      typeof owner === "object" && owner !== null ? this.#identities.identify(owner) : line.statement.file;
+    const access = this.#identities.resolve(kind, name === "" ? [] : [`${scope}.${name}`], root, keys);
+    if (access !== null) this.#log.addAccess(line, access);
+  }
+
+  /** Called with any value that may be a message from stdin. */
+  noteDecoded(value: unknown): void {
+    const id = peek(value, "id");
+    const body = peek(value, "body");
+    if (typeof body !== "object" || body === null || !this.#unread.delete(id)) return;
+    // Statements that ran before the first message belong to the stdin reader. Mark them as `plumbing`,
+    // because they run again between messages that arrive in one chunk.
+    if (this.#initialization === undefined) {
+      for (const statement of this.#current?.counts.keys() ?? []) this.#log.run.plumbing.add(statement);
+    }
+    this.#current = this.#log.receive(Number(id));
+    this.#cause = { draft: this.#current, segment: this.#log.segment };
+    this.#reader.noteDecoded(Number(id), this.#thread, this.#current);
+    this.#delegator = undefined;
+    // Keep the execution marked as running, because a callback may still continue it.
+    this.#current.running.add(FIRST_THREAD);
+    this.#initialization ??= this.#current;
+    this.#handlers.set(Object(value), this.#current).set(body, this.#current);
+    if (this.#current.message === id && this.#current.owesReply) this.#requests.add(Object(value)).add(body);
+  }
+
+  /** Called with any value that may be a message for stdout. */
+  noteEncoded(value: unknown): void {
+    const body = peek(value, "body");
+    const isReply = (peek(body, "in_reply_to") ?? null) !== null;
+    if (typeof body !== "object" || body === null || isReply || this.#current === undefined) return;
+    this.#encoders.set(`${peek(value, "dest")} ${JSON.stringify(body)}`, this.#current);
+  }
+
+  /**
+   * Returns the call's thread id.
+   * @param outerLine - the latest line run by the callee's enclosing function
+   * @param site - the line that passed the callee as a callback
+   */
+  noteCall(
+    isAsync: boolean,
+    parameters: readonly unknown[],
+    outerLine: DraftLine | undefined,
+    site?: DraftLine,
+  ): number {
+    if (this.running === undefined) this.#log.beginSegment();
+    if (this.#current === undefined) this.#continueAfter(outerLine);
+    // The promise callbacks of several executions may run in one turn.
+    if (this.running === undefined && site?.draft.isSetup === false) this.#continueAfter(site);
+    for (const parameter of parameters) {
+      const handler = typeof parameter === "object" && parameter !== null && this.#handlers.get(parameter);
+      if (!handler || handler.isSetup || handler === this.#current) continue;
+      // An answered request is only data, such as a log entry, to the code that handles a later message.
+      if (this.#cause !== undefined && this.#requests.has(parameter) && !handler.owesReply) continue;
+      this.#delegator = this.#current;
+      this.#current = handler;
+    }
+    return isAsync ? ++this.#lastThread : this.#thread;
+  }
+
+  /**
+   * Returns the line that is making a call. A callback that runs after a wait belongs under the line that
+   * registered it (`site`), even if other code now invokes it.
+   */
+  findCaller(site: DraftLine | undefined): DraftLine | undefined {
+    const isDeferred =
+      site !== undefined && site.draft === this.#current && site.segment !== this.#log.segment;
+    return isDeferred ? site : this.running?.latest;
+  }
+
+  /** Called when a call continues after an `await`. */
+  resume(call: RunningCall): void {
+    const { latest } = call;
+    this.running = call;
+    this.#log.beginSegment();
+    if (latest === undefined) return;
+    this.#log.noteProgress(latest);
+    this.#continueAfter(latest);
+    if (call.continuesWork(undefined, this.#cause === undefined)) this.#current = latest.draft;
+  }
+
+  /**
+   * Switches back to the execution that ran `line`. For a setup or timer execution, switches back only if
+   * `line` sent a message. Those executions run loops that work for the whole node.
+   */
+  #continueAfter(line: DraftLine | undefined): void {
+    if (line === undefined) return;
+    this.#thread = line.thread;
+    if (keepsExecution(line)) this.#current = line.draft;
+  }
+
+  addLine(description: string, thread: number, call: RunningCall): DraftLine | undefined {
+    // This runs for every statement, so avoid `getOrAdd`, which needs a new closure each time.
+    const known = this.#statements.get(description) ?? this.#addStatement(description);
+    const { statement, skippedIn } = known;
+    const { latest } = call;
+    const { segment, run } = this.#log;
+    const hasResumed = latest !== undefined && latest.segment !== segment;
+    this.running = call;
+    this.#thread = thread;
+    // If nothing was recorded since the statement was last skipped, the decision still holds.
+    if (
+      skippedIn !== undefined &&
+      skippedIn === this.#current &&
+      known.skippedAt === run.lineCount &&
+      !hasResumed
+    ) {
+      skippedIn.omittedLineCount += 1;
+      return undefined;
+    }
+    const hasWoken = hasResumed && this.#cause?.segment !== segment;
+    const turn =
+      this.#cause?.segment === segment && !call.isWorker
+        ? undefined
+        : this.#log.findTurn(call, statement, this.#cause?.draft);
+    if (turn !== undefined) this.#current = turn;
+    else if (hasWoken && !keepsExecution(latest))
+      this.#current = this.#log.findOngoing(call, statement, this.#cause === undefined) ?? this.#cause?.draft;
+    this.#current ??= this.#log.createDraft();
+    if (this.#isDispensable(this.#current, statement)) {
+      this.#current.omittedLineCount += 1;
+      this.#current.skipped ??= new Set();
+      this.#current.skipped.add(statement);
+      known.skippedIn = this.#current;
+      known.skippedAt = run.lineCount;
+      return undefined;
+    }
+    const line = this.#log.addLine(this.#current, statement, thread, call);
+    this.#log.markIfSharedWithInit(line, call, this.#initialization);
+    return line;
+  }
+
+  noteSend(message: SendEvent): void {
+    const { source } = message;
+    const request = this.#log.findHandlerOfRequest(message);
+    const key = `${message.dest} ${printExactJson(message.body)}`;
+    const encoder = this.#encoders.get(key);
+    this.#encoders.delete(key);
+    const drafts = [request, encoder, this.#current, this.#delegator].filter((draft) => draft !== undefined);
+    // Search all these executions, because the reply may come from a timer or another handler. For example, a
+    // node may reply once a log entry commits.
+    const exact = drafts.flatMap(
+      ({ lines }) =>
+        lines.findLast(({ statement }) => source !== undefined && covers(statement, source)) ?? [],
+    );
+    // A statement that defines a function also covers the lines in it, so prefer the innermost one.
+    exact.sort((a, b) => b.statement.line - a.statement.line);
+    const [draft] = drafts;
+    const line = exact[0] ? this.#skipPlumbing(exact[0]) : draft && this.#findEndOfHandler(draft, message);
+    if (line === undefined) return;
+    // A helper sent this message for its caller, so switch back to the caller's execution.
+    if (line.draft === this.#delegator) this.#current = line.draft;
+    if (request === undefined) this.#callers.add(line.draft);
+    else if (source === undefined || !covers(line.statement, source)) line.returnsReply = true;
+    this.#sendingStatements.add(line.statement);
+    this.#log.noteSend(line, message);
+    this.#noteHelpers(line);
+  }
+
+  /**
+   * Attaches log output to the innermost user statement on the stack. Skips the library's own output, because
+   * no user code is on the stack then.
+   */
+  noteLog(text: string): void {
+    const lines = this.#current?.lines ?? [];
+    if (lines.length === 0) return;
+    const [line] = this.#locator
+      .listStack()
+      .flatMap((caller) => lines.findLast(({ statement }) => covers(statement, caller)) ?? []);
+    if (line === undefined) return;
+    line.logged ??= [];
+    if (line.logged.length < MAX_LOGGED_LINES) line.logged.push(text.slice(0, MAX_LOGGED_CHARS));
+  }
+
+  noteText(): void {
+    const line = this.running?.latest;
+    // A line that writes messages may only have completed the text that another line began.
+    if (line === undefined || this.#sendingStatements.has(line.statement)) return;
+    if (!this.#helpers.has(toFunctionKey(line.statement))) line.printsText = true;
+  }
+
+  /**
+   * If the trace could name only a line that all messages pass through, returns the line that called it. If
+   * that plumbing has a file of its own, returns the call into the file.
+   */
+  #skipPlumbing(writer: DraftLine): DraftLine {
+    const { plumbing } = this.#log.run;
+    if (!plumbing.has(writer.statement)) return writer;
+    const callers = listCallers(writer).filter(({ statement }) => !plumbing.has(statement));
+    return callers.find(({ statement }) => statement.file !== writer.statement.file) ?? callers[0] ?? writer;
+  }
+
+  #isDispensable(draft: Draft, statement: ScriptStatement): boolean {
+    if (!this.#log.isDispensable(draft, statement)) return false;
+    if (draft.message !== null && !this.#callers.has(draft)) return true;
+    // This execution may send messages from a loop. Keep every iteration, because the report may cite any of
+    // those messages. Drop only plain returns, such as those in `map` and `sort` callbacks. They have no
+    // values to show.
+    return statement.isReturn && statement.writes.length === 0 && !this.#sendingStatements.has(statement);
+  }
+
+  #findEndOfHandler(draft: Draft, message: SendEvent): DraftLine | undefined {
+    const { source } = message;
+    const { lines } = draft;
+    const isOwn = ({ statement }: DraftLine): boolean => !this.#log.run.plumbing.has(statement);
+    // Skip the lines of a worker that the handler started or woke. Its last line usually just waits for more
+    // work.
+    const handlerTurn = lines.find(isOwn)?.turn;
+    const isWorkers = (line: DraftLine): boolean =>
+      line.turn !== handlerTurn || (draft.isSetup && !!line.isInTick);
+    const lastOwn = lines.findLast((line) => isOwn(line) && !isWorkers(line));
+    // Attribute an error without a stack trace, such as a thrown string or a timeout, to the last line that
+    // ran. If a worker ran afterwards, the error may be the worker's.
+    const mayHaveThrown = lastOwn === lines.findLast(isOwn) || lastOwn?.statement.action === "jump";
+    const throwing = typeOf(message) === "error" && mayHaveThrown ? lastOwn : undefined;
+    if (source === undefined)
+      return lastOwn !== undefined && isReturn(lastOwn.statement) ? lastOwn : throwing;
+    // If a handler replies by returning a value, `source` points to the start of the handler. Use the
+    // handler's last executed line instead.
+    const last = lines.findLast(({ statement }) => isInFunctionAt(statement, source));
+    if (last === undefined) return lastOwn;
+    if (isReturn(last.statement)) return last;
+    return throwing ?? this.#log.addLine(draft, createSendStatement(source), last.thread);
+  }
+
+  /**
+   * Finds the functions between the sending line and the stdout write, and marks them as helpers. Call this
+   * method during the write, because it inspects the current stack.
+   */
+  #noteHelpers({ statement: sender, draft, order }: DraftLine): void {
+    if (this.#senders.has(toLineKey(sender))) return;
+    this.#senders.add(toLineKey(sender));
+    const later = new Set(draft.lines.filter((line) => line.order > order).map(({ statement }) => statement));
+    const statements = [...this.#statements.values()].map(({ statement }) => statement);
+    const stack = this.#locator.listStack();
+    for (const statement of statements) {
+      const isOnStack = stack.some((location) => covers(statement, location));
+      // Never mark the sending function itself as a helper. It may declare a helper inline, as in
+      // `const reply = () => …`. That statement spans the helper's lines, so it wrongly passes the
+      // `isOnStack` test.
+      const isSendersOwn =
+        "functionOffset" in sender &&
+        sender.file === statement.file &&
+        sender.functionOffset === statement.functionOffset;
+      if (later.has(statement) && isOnStack && !isSendersOwn) this.#helpers.add(toFunctionKey(statement));
+    }
+    for (const statement of statements) this.#markIfInHelper(statement);
+  }
+
+  #addStatement(description: string): KnownStatement {
+    const known: KnownStatement = { statement: JSON.parse(description), skippedIn: undefined, skippedAt: 0 };
+    this.#statements.set(description, known);
+    this.#markIfInHelper(known.statement);
+    return known;
+  }
+
+  #markIfInHelper(statement: ScriptStatement): void {
+    if (this.#helpers.has(toFunctionKey(statement))) this.#log.run.plumbing.add(statement);
+  }
+}
+
+function keepsExecution({ messages, draft }: DraftLine): boolean {
+  return messages.length > 0 || (!draft.isSetup && draft.message !== null);
+}
+
+function isInFunctionAt(statement: Statement, { file, line }: SourceLocation): boolean {
+  return statement.file === file && "functionLine" in statement && statement.functionLine === line;
+}
+
+function isReturn(statement: Statement): boolean {
+  return "isReturn" in statement && statement.isReturn === true;
+}
+
+function toFunctionKey({ file, functionOffset }: Statement & Partial<ScriptStatement>): string {
+  return `${file}:${functionOffset}`;
+}

@@ -1,0 +1,153 @@
+/**
+ * Runs a process in a separate thread, so that it can block on stdin. Forwards system calls to
+ * `threaded-process.ts`.
+ */
+import { setImmediate } from "node:timers";
+import { DiskError, MemoryDisk } from "@gossip-glomers/host/simulation/memory-disk";
+import { ProcessFiles } from "@gossip-glomers/host/simulation/process-files";
+import { RunAborted } from "@gossip-glomers/host/simulation/simulated-process";
+import { assertFunction, Random, type Scheduled, type WallTime } from "@gossip-glomers/simulator/host";
+import type { Nanoseconds, SourceLocation, TimerOrigin } from "@gossip-glomers/trace";
+import { loadJavaScript } from "./javascript-process.ts";
+import { LockstepChannel } from "./lockstep-channel.ts";
+import type { ProcessSystem } from "./process-system.ts";
+import type { Command, SystemCall, ThreadData } from "./threaded-process.ts";
+
+/** Takes turns until the simulator terminates this thread. */
+export async function runProcessThread(data: ThreadData): Promise<void> {
+  const channel = new LockstepChannel<SystemCall, Command>(data.channel);
+  const system = new RemoteSystem(data, channel);
+  // Creating the process makes system calls, so it has to wait for the first turn.
+  const start = channel.receive();
+  const { createProcess } = await loadJavaScript(data.program);
+  const simulated = createProcess(system);
+
+  // Each turn is a callback of the event loop, so that the program's ticks and microtasks follow in Node's order.
+  function takeTurn(command: Command): void {
+    if (command.kind === "start") simulated.start();
+    if (command.kind === "input") simulated.input(command.chunk);
+    if (command.kind === "timer") system.fireTimer(command.id);
+    setImmediate(() => takeTurn(channel.exchange({ kind: "idle" })));
+  }
+  takeTurn(start);
+}
+
+class RemoteSystem implements ProcessSystem {
+  readonly node: string;
+  readonly random: Random;
+  readonly files: ProcessFiles;
+  readonly #channel: LockstepChannel<SystemCall, Command>;
+  readonly #timers = new Map<number, () => void>();
+  #lastTimerId = 0;
+  #hasReadWallClock = false;
+
+  constructor({ node, seed }: ThreadData, channel: LockstepChannel<SystemCall, Command>) {
+    this.node = node;
+    this.random = Random.fromSeed(seed);
+    this.#channel = channel;
+    // Forward file calls to the simulator's thread, because the disk must outlive this thread. The proxy
+    // target only supplies the type.
+    this.files = new Proxy(new ProcessFiles(new MemoryDisk(() => 0)), {
+      get:
+        (_, method) =>
+        (...args: unknown[]) =>
+          method === "install" || method === "readOnly"
+            ? this.#runFileAction(method, args[0])
+            : this.#call({ kind: "files", method: String(method), args }),
+    });
+  }
+
+  /** A function cannot be sent to another thread, so it runs here while the simulator waits in `method`. */
+  #runFileAction(method: "install" | "readOnly", action: unknown): unknown {
+    assertFunction("action", action);
+    this.#call({ kind: "startFileAction", method });
+    try {
+      return action();
+    } finally {
+      this.#call({ kind: "endFileAction" });
+    }
+  }
+
+  now(): Nanoseconds {
+    return Number(this.#call({ kind: "now" }));
+  }
+
+  readClock(): Nanoseconds {
+    return Number(this.#call({ kind: "readClock" }));
+  }
+
+  toWallTime(at: Nanoseconds): WallTime {
+    const [wholeMs, remainder] = Object(this.#call({ kind: "toWallTime", at }));
+    return [Number(wholeMs), Number(remainder)];
+  }
+
+  /** Notifies the simulator of only the first wall-clock read, to avoid needless thread switches. */
+  noteWallReading(): void {
+    if (!this.#hasReadWallClock) this.#call({ kind: "noteWallReading" });
+    this.#hasReadWallClock = true;
+  }
+
+  setTimer(delay: Nanoseconds, callback: () => void): Scheduled {
+    const id = ++this.#lastTimerId;
+    this.#timers.set(id, callback);
+    this.#call({ kind: "setTimer", id, delay });
+    return {
+      cancel: () => {
+        if (this.#timers.delete(id)) this.#call({ kind: "cancelTimer", id });
+      },
+    };
+  }
+
+  fireTimer(id: number): void {
+    const callback = this.#timers.get(id);
+    this.#timers.delete(id);
+    callback?.();
+  }
+
+  waitForInput(): string {
+    const command = this.#channel.exchange({ kind: "blocked" });
+    return command.kind === "input" ? command.chunk.text : "";
+  }
+
+  writeStdout(text: string, source?: SourceLocation): void {
+    this.#call({ kind: "writeStdout", text, source });
+  }
+
+  writeStderr(text: string): void {
+    this.#call({ kind: "writeStderr", text });
+  }
+
+  exit(code: number, timer?: TimerOrigin): void {
+    this.#call({ kind: "exit", code, timer });
+  }
+
+  reportUnsupported(action: string, advice: string): void {
+    this.#call({ kind: "reportUnsupported", action, advice });
+  }
+
+  abortRun(problem: string): never {
+    this.#call({ kind: "abortRun", text: problem });
+    throw new RunAborted(problem);
+  }
+
+  abortUnsupported(problem: string, advice: string): never {
+    this.#call({ kind: "abortUnsupported", problem, advice });
+    throw new RunAborted(problem);
+  }
+
+  #call(call: SystemCall): unknown {
+    const result = this.#channel.exchange(call);
+    const args = call.kind === "files" ? call.args : [];
+    if (result.kind === "disk-error")
+      throw new DiskError(
+        result.code,
+        args.find((arg) => typeof arg === "string"),
+      );
+    if (result.kind !== "return") return undefined;
+    for (const [index, arg] of args.entries()) {
+      const filled = result.args[index];
+      if (arg instanceof Uint8Array && filled instanceof Uint8Array) arg.set(filled);
+    }
+    return result.value;
+  }
+}

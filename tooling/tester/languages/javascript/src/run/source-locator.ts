@@ -1,0 +1,391 @@
+/**
+ * Finds the line of user code that sent a message, from the stack trace.
+ *
+ * The innermost frame is rarely the right one, because nearly every program writes through `send` and `reply`
+ * helpers or a library. And when a handler returns its reply, its frame is gone by the time of the write.
+ *
+ * Helpers can have any name, so we detect them by behaviour. A call site is in a helper if it sends several
+ * message types, such as `init_ok` and later `read_ok`.
+ */
+
+import { readStack } from "@gossip-glomers/host/read-stack";
+import type { SourceLocation } from "@gossip-glomers/trace";
+import { type CompiledModule, findOrigin, type Origin } from "./program.ts";
+
+/** Enough frames to reach user code through Node's console, its streams and a library. */
+const MAX_FRAMES = 24;
+
+/** Common names of functions that only forward a message, such as `send`, `replyTo` or `retryRPC`. */
+const FORWARDER_NAME =
+  /^[_#]?(sync|async|retry)?_?(send|reply|respond|rpc|write|print|output|log|serialize|encode)_?(message|msg|reply|response|rpc|request|body|json|line|error|raw|to|sync|async|out|stdout)?$/i;
+
+/**
+ * These match the start of a handler, such as `.on("read",`, `read() {`, `read: () =>` or `.read = () =>`.
+ * `(0, ` starts the compiled call of an imported function.
+ */
+const HANDLER_PATTERNS = [
+  /\.(?:on|handle)\(\s*["'`]([\w-]+)["'`]\s*,/g,
+  /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>))/gm,
+  /\.(\w+)\s*=\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>)/g,
+  // Skip a `case "read":` that calls `read()`, because that function is the real handler.
+  /\bcase\s*["'`]([\w-]+)["'`]\s*:(?!\s*.{0,200}\b\1\()/g,
+];
+
+/** Matches a handler on our library: `node.on(gossip, …` and `node.on(broadcast.read, …`. */
+const DEFINITION_HANDLER = /\.on\(\s*(?:\w+\.)*(\w+)\s*,/g;
+
+/** Matches `gossip = message("gossip")`, its compiled form, and `gossip = { type: "gossip"`. */
+const DEFINITION = /\b(\w+)\s*=\s*(?:(?:\(0, )?[\w.]+\)?\(|\{\s*type:)\s*["']([\w-]+)["']/g;
+
+/** Match `function sum` and `const sum = () =>`. */
+const FUNCTION_PATTERNS = [
+  /\bfunction\s+(\w+)/g,
+  /\b(\w+)\s*=\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>)/g,
+];
+
+/**
+ * These match other ways to bind a handler to a message type. Unlike `HANDLER_PATTERNS`, they do not locate
+ * the handler's start.
+ */
+const BINDING_PATTERNS = [
+  // Matches `["read", sum]` or `type === "read"`, but not `type: "read"` in an outgoing message.
+  /["'](?<!\btype:\s*.)([\w-]+)["'](?!(?::\s*)?.{0,200}\b\1\()/g,
+  ...FUNCTION_PATTERNS,
+  // Matches names like `handleRead` or `on_read`, because a dispatcher may derive them from the message type.
+  /\b(?:handle|on)(?=[A-Z_])_?(\w+)/g,
+];
+
+/**
+ * The library that `glomers new` copies into a project. Treated as a dependency, because functions such as
+ * `cas` send on their caller's behalf.
+ */
+const TEMPLATE_LIBRARY = /(^|\/)maelstrom\.(mjs|ts)$/;
+
+/** Matches a message type used for dispatch, as in `case "read"`, but not the type of an outgoing message. */
+const DISPATCHED_TYPE = /(?:\bcase|==|\.(?:on|handle)\()\s*["'`][\w-]+["'`]/g;
+
+/** Matches the object through which compiled code reaches an import, as in `_wiremjs.on.share`. */
+const IMPORT_PREFIX = /^(_\w+)\.(?:default\.)?/;
+
+/**
+ * Marks the template library as a dependency, even inside a bundle. The entry module stays user code even if
+ * it has the library's file name.
+ */
+export function markTemplateLibrary(modules: readonly CompiledModule[]): CompiledModule[] {
+  return modules.map((module, index) => {
+    if (module.origins === undefined) {
+      return index > 0 && TEMPLATE_LIBRARY.test(module.path) ? { ...module, isDependency: true } : module;
+    }
+    const isOwn = (origin: Origin | undefined): boolean =>
+      origin?.isDependency === false && !TEMPLATE_LIBRARY.test(origin.file);
+    if (index === 0 && !module.origins.some(isOwn)) return module;
+    const origins = module.origins.map((origin) => origin && { ...origin, isDependency: !isOwn(origin) });
+    return { ...module, origins };
+  });
+}
+
+interface Frame extends Origin {
+  readonly module: CompiledModule;
+  readonly site: NodeJS.CallSite;
+}
+
+/** Maps a name to the one place that matches it, or to null if there are several. */
+type UniqueLocations = ReadonlyMap<string, SourceLocation | null>;
+
+/**
+ * The call sites through which a process has sent messages. Kept per process, so that runs do not depend on
+ * earlier runs.
+ */
+export class CallHistory {
+  /** Maps each call site to the message type it sent, or to null if it sent several types. */
+  readonly #types = new Map<string, string | null>();
+
+  /** Records that these frames are sending `type`, and returns those that have also sent another type. */
+  selectShared(frames: readonly Frame[], type: string): ReadonlySet<Frame> {
+    const shared = new Set<Frame>();
+    for (const frame of frames) {
+      if (frame.isDependency) continue;
+      const call = `${frame.module.path}:${frame.site.getPosition()}`;
+      const served = this.#types.get(call);
+      const isShared = served !== undefined && served !== type;
+      this.#types.set(call, isShared ? null : type);
+      if (isShared) shared.add(frame);
+    }
+    return shared;
+  }
+}
+
+export class SourceLocator {
+  readonly #modulesByScriptName: Map<string, CompiledModule>;
+  /** The lines of user modules, with `DISPATCHED_TYPE` matches removed. */
+  readonly #lines: ReadonlyMap<CompiledModule, readonly string[]>;
+  readonly #handlers: UniqueLocations;
+  readonly #linesByError = new WeakMap<object, readonly SourceLocation[]>();
+
+  constructor(programModules: readonly CompiledModule[]) {
+    const modules = markTemplateLibrary(programModules);
+    this.#modulesByScriptName = new Map(modules.map((module) => [getScriptName(module), module]));
+    const ownModules = modules.filter(({ isDependency, format }) => !isDependency && format !== "json");
+    this.#lines = new Map(
+      ownModules.map((module) => [
+        module,
+        module.code.split("\n").map((line) => line.replace(DISPATCHED_TYPE, "")),
+      ]),
+    );
+    this.#handlers = indexHandlers(ownModules);
+  }
+
+  /**
+   * Registers a dynamically loaded module, so that its frames appear in stack traces. We do not index its
+   * handlers, because later runs share the index.
+   */
+  addLateModule(module: CompiledModule): void {
+    this.#modulesByScriptName.set(getScriptName(module), module);
+  }
+
+  /**
+   * Returns the line that is sending a message now.
+   * @param type - the type in the message's body, if it is known
+   */
+  locateSender(type: string | null, history: CallHistory): SourceLocation | undefined {
+    const frames = this.#captureFrames();
+    const isRequest = type !== null && type !== "error" && !type.endsWith("_ok");
+    if (isRequest && frames.every(({ isDependency }) => isDependency)) {
+      const distantCaller = this.#findDistantCaller();
+      if (distantCaller !== undefined) return distantCaller;
+    }
+    const shared = type === null ? undefined : history.selectShared(frames, type);
+    const requestType = type?.endsWith("_ok") ? type.slice(0, -"_ok".length) : undefined;
+    const speller = frames.find((frame) => this.#spells(frame, type));
+    const caller = speller ?? findCaller(frames, shared, requestType);
+    // If a handler returns its reply, the handler has left the stack before the send. Only in that case, use
+    // its location from `#handlers`.
+    const handler = requestType === undefined ? undefined : this.#handlers.get(requestType);
+    const isOnlyLibrary = frames.every(({ file }) => file === frames[0]?.file && file !== handler?.file);
+    if (handler && (caller === undefined || (speller === undefined && isOnlyLibrary))) return handler;
+    // Give up if the type has several possible handlers. Only a recording could tell which one ran.
+    if (handler === null && caller === undefined) return undefined;
+    const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ isDependency }) => !isDependency);
+    return ownFrame === undefined ? undefined : toLocation(ownFrame);
+  }
+
+  /**
+   * Describes the innermost frame. If that frame is in a dependency, adds the nearest user frame: " at
+   * a.js:3, from b.js:1".
+   */
+  describeCaller(): string {
+    const frames = this.#captureFrames();
+    const [innermost] = frames;
+    if (innermost === undefined) return "";
+    const own = frames.find(({ isDependency }) => !isDependency);
+    const origin = own === undefined || own === innermost ? "" : `, from ${formatLine(own)}`;
+    return ` at ${formatLine(innermost)}${origin}`;
+  }
+
+  /** Formats only the program's stack frames, because Node and simulator frames differ between machines. */
+  formatFrames(sites: readonly NodeJS.CallSite[] = captureCallSites()): string[] {
+    return this.#selectFrames(sites).map((frame) => {
+      const position = `${formatLine(frame)}:${frame.site.getColumnNumber()}`;
+      const name = getWrittenName(frame);
+      return name === "" ? position : `${name} (${position})`;
+    });
+  }
+
+  /** Lists the program's lines on the whole stack, innermost first. */
+  listStack(): readonly SourceLocation[] {
+    return this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
+  }
+
+  /**
+   * Lists the user's lines on the stack. Returns plain locations, because V8's `CallSite` objects would keep
+   * the program's objects alive.
+   */
+  listOwnLines(): readonly SourceLocation[] {
+    return this.#captureFrames()
+      .filter(({ isDependency }) => !isDependency)
+      .map(toLocation);
+  }
+
+  /**
+   * Searches the full async stack for user code. A call such as `await kv.update(…)` sends requests from deep
+   * inside a library, and sends more after each reply.
+   */
+  #findDistantCaller(): SourceLocation | undefined {
+    const frames = this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
+    const caller = frames.find(({ isDependency }) => !isDependency);
+    return caller && toLocation(caller);
+  }
+
+  /** Returns the first line of a message type's handler, if it is unambiguous. */
+  locateHandler(type: string): SourceLocation | undefined {
+    return this.#handlers.get(type) ?? undefined;
+  }
+
+  /** Must be called whenever V8 formats the stack of an error. */
+  noteStack(error: object, sites: readonly NodeJS.CallSite[]): void {
+    const ownFrames = this.#selectFrames(sites).filter(({ isDependency }) => !isDependency);
+    this.#linesByError.set(error, ownFrames.map(toLocation));
+  }
+
+  /** Lists the user's lines in a thrown value's stack trace, innermost first. */
+  locateError(thrown: unknown): readonly SourceLocation[] {
+    // Read the stack to trigger `noteStack`, because V8 formats stacks lazily.
+    return readStack(thrown) === "" ? [] : (this.#linesByError.get(Object(thrown)) ?? []);
+  }
+
+  /**
+   * Whether the frame's line contains the message type as a literal. Such a line is not in a helper, because
+   * helpers take the type as a parameter. "error" is excluded, because helpers like `replyError` hard-code
+   * it.
+   */
+  #spells({ module, site, isDependency }: Frame, type: string | null): boolean {
+    if (isDependency || type === null || type === "error") return false;
+    const line = this.#lines.get(module)?.[(site.getLineNumber() ?? 0) - 1];
+    return line !== undefined && (line.includes(`"${type}"`) || line.includes(`'${type}'`));
+  }
+
+  /** Captures the current stack. Omits suspended async frames, such as a top-level `await serve()`. */
+  #captureFrames(): Frame[] {
+    return this.#selectFrames(captureCallSites()).filter(({ site }) => !isAwaiting(site));
+  }
+
+  #selectFrames(sites: readonly NodeJS.CallSite[]): Frame[] {
+    const frames: Frame[] = [];
+    for (const site of sites) {
+      const module = this.#modulesByScriptName.get(site.getFileName() ?? "");
+      const origin = module && findOrigin(module, site.getLineNumber() ?? 1);
+      if (module === undefined || origin === undefined) continue;
+      frames.push({ module, site, file: origin.file, line: origin.line, isDependency: origin.isDependency });
+    }
+    return frames;
+  }
+}
+
+function getScriptName({ debugInfo, path }: CompiledModule): string {
+  return debugInfo?.file ?? path;
+}
+
+/** Returns the innermost user frame after skipping libraries, forwarders and shared call sites. */
+function findCaller(
+  frames: readonly Frame[],
+  shared?: ReadonlySet<Frame>,
+  requestType?: string,
+): Frame | undefined {
+  let caller: Frame | undefined;
+  for (const frame of frames) {
+    const name = frame.site.getFunctionName()?.split(".").at(-1) ?? "";
+    // The handler for a `send` or `write` request is named like a forwarder, but is not one.
+    const isHandler = name === requestType && shared?.has(frame) !== true;
+    if (frame.isDependency || (FORWARDER_NAME.test(name) && !isHandler)) {
+      if (!frame.isDependency) caller = undefined;
+      continue;
+    }
+    if (shared?.has(frame) === true) {
+      // If we have already found the handler, this shared frame is the dispatcher, so stop.
+      if (caller !== undefined) break;
+      continue;
+    }
+    caller ??= frame;
+    // Keep looking past an anonymous function in the innermost frame's file. It may be a callback inside a
+    // forwarder, as in `new Promise(() => …)`.
+    if (name !== "" || frame.file !== frames[0]?.file) break;
+  }
+  return caller;
+}
+
+/** Returns a function's name without the import prefix that V8 infers from compiled code. */
+function getWrittenName({ module, site }: Frame): string {
+  const name = site.getFunctionName() ?? "";
+  const [prefix, variable] = IMPORT_PREFIX.exec(name) ?? [];
+  const isCompiled =
+    prefix !== undefined && module.format !== "commonjs" && module.code.includes(`var ${variable} = `);
+  return isCompiled ? name.slice(prefix.length) : name;
+}
+
+function isAwaiting(site: NodeJS.CallSite): boolean {
+  return "isAsync" in site && typeof site.isAsync === "function" && site.isAsync() === true;
+}
+
+function toLocation({ file, line }: Origin): SourceLocation {
+  return { file, line };
+}
+
+function formatLine({ file, line }: Frame): string {
+  return `${file}:${line}`;
+}
+
+export function captureCallSites(maxFrames: number = MAX_FRAMES): readonly NodeJS.CallSite[] {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const holder: { stack?: readonly NodeJS.CallSite[] } = {};
+  Error.prepareStackTrace = (_, sites) => sites;
+  Error.stackTraceLimit = maxFrames;
+  try {
+    Error.captureStackTrace(holder, captureCallSites);
+    return holder.stack ?? [];
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace;
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
+/**
+ * Maps message types to handlers. A function named `read` might not be the real `read` handler, so we accept
+ * it only if there is no other candidate.
+ */
+function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
+  const handlers = new Map<string, SourceLocation | null>();
+  for (const [name, location] of findMatches(modules, HANDLER_PATTERNS)) {
+    handlers.set(name, handlers.has(name) ? null : location);
+  }
+  const bindings = [...BINDING_PATTERNS, ...listAliasPatterns(modules)];
+  for (const [name, { file, line }] of findMatches(modules, bindings)) {
+    const type = name.replace(/\B[A-Z]/g, "_$&").toLowerCase();
+    const handler = handlers.get(type);
+    if (handler && (handler.file !== file || handler.line !== line)) handlers.set(type, null);
+  }
+  const types = mapDefinitions(modules);
+  for (const [name, location] of findMatches(modules, [DEFINITION_HANDLER])) {
+    const type = types.get(name) ?? name;
+    // Skip generic dispatch code such as `events.on(type, …`. There, `type` is an ordinary variable rather
+    // than a message definition.
+    if (!types.has(name) && handlers.has(type)) continue;
+    handlers.set(type, handlers.has(type) ? null : location);
+  }
+  return handlers;
+}
+
+/** Maps variables that hold our library's message definitions to their message types. */
+function mapDefinitions(modules: readonly CompiledModule[]): ReadonlyMap<string, string> {
+  const matches = modules.flatMap(({ code }) => [...code.matchAll(DEFINITION)]);
+  return new Map(matches.map(([, name = "", type = ""]) => [name, type]));
+}
+
+/**
+ * Builds a pattern for handlers bound by name, as in `read: sum` or `on.read = sum`. `sum` must be a known
+ * function, so that data fields do not match.
+ */
+function listAliasPatterns(modules: readonly CompiledModule[]): readonly RegExp[] {
+  const names = new Set(Array.from(findMatches(modules, FUNCTION_PATTERNS), ([name]) => name));
+  if (names.size === 0) return [];
+  return [new RegExp(String.raw`\b(\w+)\s*[:=]\s*(?:${[...names].join("|")})\b(?!\()`, "g")];
+}
+
+/** @param patterns - each captures a name in its first group */
+function* findMatches(
+  modules: readonly CompiledModule[],
+  patterns: readonly RegExp[],
+): Generator<[name: string, location: SourceLocation]> {
+  for (const module of modules) {
+    const { code } = module;
+    for (const pattern of patterns) {
+      let line = 1;
+      let position = 0;
+      for (const { 1: name = "", index } of code.matchAll(pattern)) {
+        line += code.slice(position, index).split("\n").length - 1;
+        position = index;
+        const origin = findOrigin(module, line);
+        if (origin?.isDependency === false) yield [name, toLocation(origin)];
+      }
+    }
+  }
+}

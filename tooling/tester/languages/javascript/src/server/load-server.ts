@@ -1,0 +1,261 @@
+/**
+ * Runs a module that exports `server`. The simulator's `InProcessHost` calls its handlers directly, which is several
+ * times as fast as a whole program with its stdin and stdout.
+ *
+ * The user's modules are compiled once, and evaluated each time a node starts. All nodes share globals and
+ * packages, and `inspect-module.ts` decides when that is safe. A server that cannot be evaluated twice in one
+ * realm is rejected with `NeedsIsolation`.
+ */
+import { pathToFileURL } from "node:url";
+import type { Script } from "node:vm";
+import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import { NeedsIsolation } from "@gossip-glomers/host/load-errors";
+import type { Recorder } from "@gossip-glomers/host/record/recorder";
+import type { Node } from "@gossip-glomers/protocol";
+import {
+  type NodeGuard,
+  type RunningNode,
+  type ServerModule,
+  simulatedGlobals,
+} from "@gossip-glomers/simulator";
+import { nodeGuard } from "@gossip-glomers/simulator/node";
+import { createHooks, HOOKS_GLOBAL } from "../record/hooks.ts";
+import { recordInput } from "../record/record-input.ts";
+import { ScriptRecorder } from "../record/script-recorder.ts";
+import { compileModule, ModuleLoader, type Packages } from "../run/module-loader.ts";
+import type { CompiledModule } from "../run/program.ts";
+import { SourceLocator } from "../run/source-locator.ts";
+import { collectComputedImports } from "./computed-imports.ts";
+import { configureServer, InvalidServer } from "./configure-server.ts";
+import { noteNodeStart, selectDataDirectory } from "./data-directories.ts";
+import { createErrorLocator } from "./error-locator.ts";
+import { createLoadError } from "./load-error.ts";
+import { mapStacks } from "./map-stacks.ts";
+import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
+import { findOwnLibrary } from "./own-library.ts";
+import { importPackages } from "./packages.ts";
+import type { ServerProgram } from "./program.ts";
+import { ignoreRealIoDuring } from "./real-io.ts";
+import { createSenderLocator } from "./sender-locator.ts";
+
+const MAX_PRINTED_FRAMES = 10;
+
+/** Is called whenever a node is about to run. */
+type OnStep = (node: string) => void;
+
+export interface LoadedServer {
+  createEnvironment(onStep: OnStep, omitsSourceLines: boolean): CreateEnvironment;
+  /** Instruments the modules on demand, so that other runs have no recording overhead. */
+  prepareRecording(recorder: Recorder): Promise<(onStep: OnStep) => CreateEnvironment>;
+}
+
+/** The exports are wrapped in an object, so that an export named `then` does not make them a thenable. */
+type Evaluate = (
+  node: ScopedNode,
+  recordingHooks?: object,
+) => { readonly exports: unknown } | Promise<{ readonly exports: unknown }>;
+
+/**
+ * Evaluates the module twice. The first evaluation checks its exports and parses its arguments. The second
+ * checks that the module can be evaluated repeatedly.
+ *
+ * @param dataDirectory - the `GLOMERS_DATA_DIR` that packages see as they load. It must outlive the runs.
+ * @throws {InvalidValue} if the module throws, exports no server or rejects its arguments
+ * @throws {NeedsIsolation} if only the second evaluation throws
+ */
+export async function loadServer(built: ServerProgram, dataDirectory?: string): Promise<LoadedServer> {
+  Object.assign(process.env, built.env);
+  const selectDirectory = chooseDirectorySelector(built);
+  if (dataDirectory !== undefined) process.env.GLOMERS_DATA_DIR = dataDirectory;
+  const { program, packages, exports } = await evaluateWhole(built, new Set());
+  const evaluate = compileModules(program.modules, packages);
+  const getServer = await configureServer(exports, program.args, program.env).catch((error: unknown) => {
+    throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
+  });
+  await ignoreUncaught(async () => {
+    selectDirectory("second evaluation");
+    const second = await evaluateOutsideRun(evaluate);
+    getServer(second.exports);
+  }).catch((error: unknown) => {
+    throw describeRepeatError(error);
+  });
+
+  function instantiate(running: RunningNode, load: Evaluate, hooks?: object): Server | Promise<Server> {
+    noteNodeStart(running.name);
+    const instance = load(running, hooks);
+    if (!(instance instanceof Promise)) return getServer(instance.exports);
+    ignoreRealIoDuring(instance);
+    return instance.then((loaded) => getServer(loaded.exports));
+  }
+  const nodeClass = await importNodeClass(program);
+  const createLocator = (node: Node) => createSenderLocator(node, program.root);
+  const locateError = createErrorLocator(program.root);
+  const { hasRealFiles } = program;
+
+  return {
+    createEnvironment: (onStep, omitsSourceLines) =>
+      inVirtualTime(
+        { nodeClass, instantiate: (running) => instantiate(running, evaluate) },
+        {
+          guard: observeSteps(selectDirectory, ({ name }) => onStep(name)),
+          locateError,
+          hasRealFiles,
+          ...(!omitsSourceLines && { createLocator }),
+        },
+      ),
+
+    async prepareRecording(recorder) {
+      const { instrumentProgram } = await import("../record/instrument-program.ts");
+      const evaluateInstrumented = compileModules(await instrumentProgram(program.modules), packages);
+      const locator = new SourceLocator(program.modules);
+      return (onStep) => (environmentOptions) => {
+        const processes = new Map<RunningNode, ScriptRecorder>();
+        const module: ServerModule = {
+          nodeClass,
+          instantiate(running) {
+            const system = { node: running.name, now: () => environment.clock.now() };
+            const process = recorder.addProcess(system, (log) => new ScriptRecorder(log, locator));
+            processes.set(running, process);
+            const hooks = createHooks(() => process);
+            const server = instantiate(running, evaluateInstrumented, hooks);
+            if (server instanceof Promise) return server.then((loaded) => recordInput(loaded, process));
+            return recordInput(server, process);
+          },
+        };
+        const guard = observeSteps(selectDirectory, (running) => {
+          onStep(running.name);
+          processes.get(running)?.beginTurn();
+        });
+        const environment = inVirtualTime(module, { guard, createLocator, locateError, hasRealFiles })(
+          environmentOptions,
+        );
+        return environment;
+      };
+    },
+  };
+}
+
+/**
+ * Evaluates the program. If it loads files by computed paths, rebuilds it with those files included.
+ * Otherwise Node.js would load the files itself, and they would import separate instances of the user's
+ * modules.
+ *
+ * @param hasLoaded - whether an earlier evaluation has succeeded
+ */
+async function evaluateWhole(
+  program: ServerProgram,
+  computedFiles: Set<string>,
+  hasLoaded = false,
+): Promise<{ readonly program: ServerProgram; readonly packages: Packages; readonly exports: unknown }> {
+  mapStacks(program);
+  const packages = await importPackages(program.packageImports).catch((error: unknown) => {
+    throw describeImportError(program, error);
+  });
+  const knownCount = computedFiles.size;
+  const evaluate = compileModules(program.modules, collectComputedImports(packages, computedFiles));
+  const [result] = await Promise.allSettled([evaluateOutsideRun(evaluate)]);
+  const [entry] = program.modules;
+  if (computedFiles.size > knownCount && entry !== undefined) {
+    const { buildServerProgram } = await import("./build-server.ts");
+    const { modules, packageImports, root } = await buildServerProgram(
+      entry.path,
+      program.args,
+      { directory: program.root.directory },
+      [...computedFiles],
+    );
+    const rebuilt = { ...program, modules, packageImports, root };
+    return evaluateWhole(rebuilt, computedFiles, hasLoaded || result.status === "fulfilled");
+  }
+  if (result.status === "fulfilled") return { program, packages, exports: result.value.exports };
+  if (hasLoaded) throw describeRepeatError(result.reason);
+  throw describeImportError(program, result.reason);
+}
+
+async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typeof Node | undefined> {
+  const file = entry === undefined ? null : findOwnLibrary(entry.path, "");
+  if (file === null) return undefined;
+  const library: { readonly Node: typeof Node } = await import(pathToFileURL(file).href);
+  return library.Node;
+}
+
+/** Formats the program's frames on the current stack, innermost first. */
+export function describeServerStack({ modules }: ServerProgram): readonly string[] {
+  return new SourceLocator(modules).formatFrames().slice(0, MAX_PRINTED_FRAMES);
+}
+
+function compileModules(modules: readonly CompiledModule[], packages: Packages): Evaluate {
+  const scripts = modules.map((module) => compileModule(module, [...SCOPED_GLOBALS, HOOKS_GLOBAL]));
+  // Share one factory function per module across all nodes, so that V8 optimizes the code only once.
+  const factories = new Map(scripts.map(({ script }) => [script, script.runInThisContext()]));
+  return (node, recordingHooks) => {
+    const scope = createNodeScope(node, (from) => loader.createRequire(from));
+    const variables = { ...scope.globals, [HOOKS_GLOBAL]: recordingHooks };
+    const realm = { global: globalThis, run: (script: Script) => factories.get(script)(variables) };
+    const loader: ModuleLoader = new ModuleLoader(scripts, { realm, getBuiltin: scope.getBuiltin, packages });
+    return loader.importEntryPoint();
+  };
+}
+
+/** Evaluates the module with the real clock and stdout, and cancels its timers once it has loaded. */
+async function evaluateOutsideRun(evaluate: Evaluate): Promise<{ readonly exports: unknown }> {
+  const timers: NodeJS.Timeout[] = [];
+  const globals = simulatedGlobals({
+    now: () => performance.now(),
+    wallTime: Date.now,
+    random: Math.random,
+    setTimer(delayMs, callback) {
+      const timer = setTimeout(callback, delayMs);
+      timers.push(timer);
+      return { cancel: () => clearTimeout(timer) };
+    },
+    log() {},
+  });
+  try {
+    return await evaluate({ globals, print: (stream, text) => void process[stream].write(`${text}\n`) });
+  } finally {
+    for (const timer of timers) clearTimeout(timer);
+  }
+}
+
+/**
+ * Keeps uncaught errors during `work`, such as "port already in use", from killing the thread. We do not
+ * throw `NeedsIsolation` for these errors. A node just logs them and continues, and isolation would not make
+ * the port available.
+ */
+async function ignoreUncaught(work: () => Promise<void>): Promise<void> {
+  const ignore = (): void => {};
+  process.on("uncaughtException", ignore);
+  try {
+    await work();
+  } finally {
+    // Node reports a rejection as unhandled only after all microtasks.
+    await new Promise((resolve) => setImmediate(resolve));
+    process.off("uncaughtException", ignore);
+  }
+}
+
+function describeRepeatError(error: unknown): NeedsIsolation {
+  return new NeedsIsolation(error instanceof Error ? error.message : String(error));
+}
+
+function describeImportError(program: ServerProgram, error: unknown): InvalidValue {
+  const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const advice = adviseOnImport(stack);
+  return advice === null ? createLoadError(program, error, stack) : new InvalidValue(advice);
+}
+
+function chooseDirectorySelector(program: ServerProgram): OnStep {
+  return program.hasRealFiles ? selectDataDirectory : () => {};
+}
+
+function observeSteps(selectDirectory: OnStep, onStep: (node: RunningNode) => void): NodeGuard {
+  return {
+    ...nodeGuard,
+    runAsNode(node, work, claimError) {
+      selectDirectory(node.name);
+      onStep(node);
+      return nodeGuard.runAsNode(node, work, claimError);
+    },
+  };
+}

@@ -1,0 +1,48 @@
+/**
+ * Formats stack traces in a server's thread. A trace through user code keeps only the user's frames, mapped
+ * to their original sources, so that logged errors do not show simulator internals.
+ */
+import { resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { getOrAdd } from "@gossip-glomers/trace";
+import { findOrigin } from "../run/program.ts";
+import type { ServerProgram } from "./program.ts";
+import { isSourceFile } from "./sender-locator.ts";
+
+const FORMAT_OF_NODE = Error.prepareStackTrace;
+
+/** Installs the formatter, replacing that of any server that this worker loaded earlier. */
+export function mapStacks({ modules, root }: ServerProgram): void {
+  const modulesByPath = new Map(modules.map((module) => [module.path, module]));
+  /** Cached, because comparing paths is slow and a node may throw on every message. */
+  const isSourceByUrl = new Map<string, boolean>();
+
+  /**
+   * Whether a frame is user code. A user file may be missing from `modules`, because Node.js itself loads
+   * late imports with computed paths.
+   */
+  function isOwn(site: NodeJS.CallSite): boolean {
+    const name = site.getFileName() ?? "";
+    if (modulesByPath.has(name)) return true;
+    if (!name.startsWith("file:")) return false;
+    return getOrAdd(isSourceByUrl, name, () => isSourceFile(fileURLToPath(name), root));
+  }
+
+  /** Returns nothing for a frame in a compiler's helper. */
+  function formatFrame(site: NodeJS.CallSite): string[] {
+    const module = modulesByPath.get(site.getFileName() ?? "");
+    if (module?.origins === undefined) return [String(site)];
+    const line = site.getLineNumber() ?? 1;
+    const origin = findOrigin(module, line);
+    if (origin === undefined) return [];
+    const place = `${resolve(root.directory, origin.file)}:${origin.line}`;
+    return [String(site).replace(`${module.path}:${line}`, () => place)];
+  }
+
+  Error.prepareStackTrace = (error, sites) => {
+    const hasModule = sites.some((site) => modulesByPath.has(site.getFileName() ?? ""));
+    if (!hasModule && FORMAT_OF_NODE !== undefined) return FORMAT_OF_NODE(error, sites);
+    const shown = hasModule ? sites.filter(isOwn) : sites;
+    return [Error.prototype.toString.call(error), ...shown.flatMap(formatFrame)].join("\n    at ");
+  };
+}

@@ -1,0 +1,106 @@
+/**
+ * The program under test. It goes through these steps:
+ *
+ * 1. **Find.** `find/choose-program.ts` picks a `ChosenProgram`: plain data, for which none of its code has run.
+ * 2. **Build.** `resolve-program.ts` runs its build command, and hashes its inputs (`inputs/`).
+ * 3. **Load.** `Program.load` locates the executable, or compiles the module for the worker threads.
+ * 4. **Run.** `run/run-test.ts` takes what was loaded, and makes any number of runs.
+ *
+ * A command that is given its program, and runs no build command, begins at the third step with `createProgram`.
+ */
+import type { Subject } from "@gossip-glomers/engine";
+import type { BuildControls } from "@gossip-glomers/host/build/run-build";
+import type { CopyProject } from "@gossip-glomers/host/worker/scratch-directory";
+import { detectRuntime } from "./detect-language.ts";
+import { QUICK_COPY } from "./inputs/plan-copy.ts";
+import { inProjectCopy, planProjectCopy, withCopiedCode } from "./project-copy.ts";
+import { resolveExecutable } from "./resolve-executable.ts";
+import { type Notify, resolveSubject, resolveSubjectPath, type WorkerKeeper } from "./resolve-subject.ts";
+import type { ResolvedSubject, TestSubject } from "./resolved-subject.ts";
+import { copyToScratch } from "./scratch-folders.ts";
+
+/** A program that can be loaded for real or virtual time. Both methods cache their result. */
+export interface Program<Loaded extends TestSubject = ResolvedSubject> {
+  readonly subject: Subject;
+  readonly notify: Notify;
+  /**
+   * Loads the program for real time (`--bin`) or virtual time (`--module`).
+   *
+   * @param controls - lets the caller show build progress and cancel the build
+   * @throws {OptionError} if the program does not compile, or cannot be started
+   */
+  load(controls?: BuildControls): Promise<Loaded>;
+  /**
+   * Loads the same program for real time.
+   *
+   * @throws {OptionError} if it does not compile for this machine, or has no interpreter
+   */
+  loadProcess(): Promise<LoadedProcess>;
+}
+
+export interface LoadedProcess {
+  /**
+   * The options that run this program with `--bin`. The `build` command is not run again, but appears in the
+   * rerun command that we print.
+   */
+  readonly subject: Subject;
+  readonly resolved: ResolvedSubject;
+}
+
+export interface Surroundings {
+  readonly directory: string;
+  readonly notify: Notify;
+  readonly watch?: WorkerKeeper;
+  readonly interruption?: { readonly signal: AbortSignal };
+}
+
+/** @param subject - the code to load. This function does not run the subject's build command. */
+export function createProgram(
+  subject: Subject,
+  { directory, notify, watch, interruption }: Surroundings,
+): Program {
+  let loading: Promise<ResolvedSubject> | undefined;
+  let loadingProcess: Promise<LoadedProcess> | undefined;
+
+  async function resolve(controls: BuildControls): Promise<ResolvedSubject> {
+    const signal = controls.signal ?? interruption?.signal;
+    const buildControls = { ...controls, ...(signal && { signal }) };
+    const poolOptions = { copyProject: createProjectCopier(subject, directory) };
+    const options = { notify, watch, controls: buildControls, poolOptions };
+    const resolved = await resolveSubject(subject, directory, options);
+    if (resolved.kind !== "bin") return resolved;
+    return { kind: "bin", ...(await inProjectCopy(resolved, { subject, directory })) };
+  }
+
+  function load(controls: BuildControls = { directory, env: process.env }): Promise<ResolvedSubject> {
+    loading ??= resolve(controls);
+    return loading;
+  }
+
+  async function buildProcess(): Promise<LoadedProcess> {
+    if (subject.kind === "bin") return { subject, resolved: await load() };
+    const path = await resolveSubjectPath(subject, directory);
+    const runtime = await detectRuntime(path);
+    const asProcess = await runtime.buildProcess({ subject, path, signal: interruption?.signal }, directory);
+    const executable = await resolveExecutable(asProcess, directory);
+    const confined = await withCopiedCode(executable, { subject: asProcess, directory });
+    return { subject: asProcess, resolved: { kind: "bin", ...confined } };
+  }
+
+  function loadProcess(): Promise<LoadedProcess> {
+    loadingProcess ??= buildProcess();
+    return loadingProcess;
+  }
+
+  return { subject, notify, load, loadProcess };
+}
+
+/** Copies the project for a server with real modules. The copy is small, because the code loads in place. */
+export function createProjectCopier(subject: Subject, directory: string): CopyProject {
+  return async (root) =>
+    copyToScratch(
+      await planProjectCopy({ subject, directory, runsOriginalCode: true }, QUICK_COPY),
+      directory,
+      root,
+    );
+}

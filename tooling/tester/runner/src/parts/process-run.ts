@@ -1,0 +1,240 @@
+/** Runs a program as a real process, to confirm a pass from virtual time. We call this the *process run*. */
+import { basename } from "node:path";
+import {
+  type Conditions,
+  lagsBehind,
+  PACE_RECOVERY_SECONDS,
+  type PlannedRun,
+} from "@gossip-glomers/challenges";
+import { findLoggedError } from "@gossip-glomers/diagnostics";
+import type { Executable, FileCopy } from "@gossip-glomers/host/build/executable";
+import type { Confirmation } from "@gossip-glomers/host/runtime";
+import {
+  type CopyLimits,
+  FULL_COPY,
+  isPartial,
+  planCopy,
+  QUICK_COPY,
+} from "@gossip-glomers/programs/inputs/plan-copy";
+import type { InputScope } from "@gossip-glomers/programs/inputs/scope";
+import { findUserFolders } from "@gossip-glomers/programs/scratch-folders";
+import { escapeControls } from "@gossip-glomers/report/terminal";
+import { bodyField } from "@gossip-glomers/trace";
+import { Placeholders } from "../run/placeholders.ts";
+import type { Executor } from "./create-executor.ts";
+import type { ExecutedRun, MadeAttempt, Position, Runner } from "./execute-plan.ts";
+import type { ProcessRunner } from "./process-runner.ts";
+import { findUncopiedFile } from "./uncopied-files.ts";
+import { hasRefusedCall } from "./virtual-runner.ts";
+
+interface Settings {
+  readonly planned: PlannedRun;
+  readonly isVirtualOnly: boolean;
+  /** Executes runs in virtual time. */
+  readonly simulator: Executor;
+  /** Returns nothing if the process cannot be built or started. */
+  planConfirmation(): Promise<Confirmation | null | undefined>;
+  findScope(): Promise<InputScope>;
+  openRunner(subject: Confirmation["subject"], executable: Executable): ProcessRunner;
+}
+
+export interface ProcessRun extends Runner {
+  /** Starts the process run alongside the simulated runs, so that the user rarely has to wait for it. */
+  startEarly(earlier: readonly ExecutedRun[], conditions: Conditions): void;
+}
+
+interface Prepared extends Confirmation {
+  readonly runner: ProcessRunner;
+  readonly scratch: "empty" | FileCopy;
+}
+
+const NAMED_FILES_TOO_LARGE = "it needs a copy of the files that your code names, which are too large";
+
+export function createProcessRun(settings: Settings): ProcessRun {
+  const { planned, simulator } = settings;
+  /** Resolves to a reason string if the process cannot run. */
+  let preparing: Promise<Prepared | string> | null = null;
+  let started: ProcessRunner | null = null;
+  /** Set once the run uses the full copy of the user's files. */
+  let placeholders: Placeholders | null = null;
+
+  async function prepare(earlier: readonly ExecutedRun[]): Promise<Prepared | string> {
+    if (settings.isVirtualOnly) return "--virtual skips it";
+    if (mayChangeMachine(earlier))
+      return "it would touch this machine's files, or make a call that virtual time has refused";
+    const confirmation = await settings.planConfirmation();
+    if (!confirmation) return "glomers cannot start it with the tools that it is meant for";
+    const scratch = await planScratch(confirmation, QUICK_COPY);
+    return scratch === null ? NAMED_FILES_TOO_LARGE : open(confirmation, scratch);
+  }
+
+  function open(confirmation: Confirmation, scratch: "empty" | FileCopy): Prepared {
+    const runner = settings.openRunner(confirmation.subject, { ...confirmation.executable, scratch });
+    return { ...confirmation, runner, scratch };
+  }
+
+  async function planScratch(
+    { executable, copy }: Confirmation,
+    limits: CopyLimits,
+  ): Promise<"empty" | FileCopy | null> {
+    if (copy === undefined) return "empty";
+    const { sources = [], script } = copy;
+    const planned = planCopy(await settings.findScope(), {
+      sources,
+      seesProject: executable.cwd !== undefined || script !== undefined,
+      loadsInPlace: sources.length === 0,
+      homes: [...findUserFolders(executable).values()],
+      limits,
+    });
+    return planned && { ...planned, script };
+  }
+
+  async function makeAttempt(
+    position: Position,
+    conditions: Conditions,
+    make: (runner: Runner) => Promise<MadeAttempt>,
+  ): Promise<MadeAttempt> {
+    preparing ??= prepare(position.earlier);
+    const prepared = await preparing;
+    if (typeof prepared === "string") return createImpossibleAttempt(position, conditions, prepared);
+    const attempt = await examine(await make(prepared.runner), prepared);
+    const { hasFailed, obstacle, wait, isProven } = attempt.signs;
+    const mayCopyMore = placeholders === null && prepared.scratch !== "empty" && isPartial(prepared.scratch);
+    // If CPU load may have caused the failure, do not retry here. The general retry rules handle that case.
+    const mayBeLoad = wait !== undefined && !isProven;
+    if (!mayCopyMore || !hasFailed || obstacle !== undefined || mayBeLoad) return attempt;
+
+    // Retry with the full copy, even if no error mentions a missing file. A node can miss a file silently, by
+    // listing a folder or checking whether the file exists.
+    const copy = await planScratch(prepared, FULL_COPY);
+    if (copy === null || copy === "empty") return excuse(attempt, NAMED_FILES_TOO_LARGE);
+    attempt.close();
+    placeholders = new Placeholders(copy.largeFiles);
+    const full = open(prepared, { ...copy, placeholders: placeholders.pathsByFile });
+    preparing = Promise.resolve(full);
+    const repeat = await examine(await make(full.runner), full);
+    if (repeat.signs.hasFailed) return repeat;
+    return excuse(
+      repeat,
+      `it passed with a larger copy of your files, after it had failed with a partial one${quoteError(attempt)}`,
+    );
+  }
+
+  /**
+   * Checks whether a failure is due to a file that was too large to copy. Excuses the failure only if the
+   * nodes definitely need that file.
+   */
+  function examineCopy(attempt: MadeAttempt, { scratch }: Prepared): MadeAttempt {
+    if (!attempt.signs.hasFailed || scratch === "empty" || placeholders === null) return attempt;
+    const file = findUncopiedFile(scratch, placeholders, collectErrors(attempt));
+    if (file === null) return attempt;
+    const name = escapeControls(basename(file.path));
+    if (file.isNeeded)
+      return excuse(
+        attempt,
+        `it needs ${name}, which does not fit into the copy of your files${quoteError(attempt)}`,
+      );
+    const copyGap = `the process may have missed a file that did not fit into the copy of your folder, such as ${name}`;
+    return { ...attempt, signs: { ...attempt.signs, copyGap } };
+  }
+
+  /**
+   * Excuses a failure if glomers may have caused it, or if the nodes only needed a longer recovery period.
+   */
+  async function examine(attempt: MadeAttempt, prepared: Prepared): Promise<MadeAttempt> {
+    const obstacle = attempt.signs.hasFailed ? findOurFault(attempt, prepared) : undefined;
+    if (obstacle !== undefined) return excuse(attempt, obstacle);
+    if (!attempt.signs.mayNeedLongerRecovery || (await isLagging(attempt)))
+      return examineCopy(attempt, prepared);
+    const evidence = { ...attempt.evidence, problem: null, excuse: "needs more time" } as const;
+    return { ...attempt, evidence, signs: { hasFailed: false, requests: attempt.signs.requests ?? 0 } };
+  }
+
+  /**
+   * Whether the process did worse than a simulation of the same run. Only then is a retry with the full
+   * recovery period worthwhile. Failing to recover proves nothing by itself: even a correct node may need
+   * more than the shortened period.
+   */
+  async function isLagging({ run: { outcome } }: MadeAttempt): Promise<boolean> {
+    const pace = await simulator.start(planned, { recoverySeconds: PACE_RECOVERY_SECONDS, hasBudget: true });
+    pace.close();
+    const virtual = pace.run.outcome;
+    return (
+      outcome.kind === "judged" && virtual.kind === "judged" && lagsBehind(outcome.judged.run, virtual.judged)
+    );
+  }
+
+  return {
+    begin: (position, conditions) =>
+      makeAttempt(position, conditions, (runner) => runner.begin(position, conditions)),
+    repeat: (position, request) =>
+      makeAttempt(position, request.conditions, (runner) => runner.repeat(position, request)),
+    startEarly(earlier, conditions) {
+      if (preparing !== null) return;
+      // Prepare in the background, so that Go's slow build delays neither the simulation nor a failure
+      // report.
+      const pending = prepare(earlier).then((prepared) => {
+        if (typeof prepared === "string" || preparing !== pending) return prepared;
+        started = prepared.runner;
+        started.startEarly(planned, conditions);
+        return prepared;
+      });
+      preparing = pending;
+      // Avoid an unhandled rejection. The error is thrown when the run is awaited.
+      void Promise.allSettled([pending]);
+    },
+    async close() {
+      preparing = null;
+      await started?.close();
+      placeholders?.remove();
+      placeholders = null;
+    },
+  };
+}
+
+/**
+ * Whether the simulated nodes did something that, in a real process, could reach outside the scratch folder.
+ */
+export function mayChangeMachine(runs: readonly ExecutedRun[]): boolean {
+  return runs.some(({ run }) => run.ioReach === "machine" || hasRefusedCall(run));
+}
+
+/**
+ * Returns a placeholder attempt when the process cannot start. The placeholder reuses the data of the last
+ * simulated run.
+ */
+function createImpossibleAttempt(
+  { planned, earlier }: Position,
+  conditions: Conditions,
+  obstacle: string,
+): MadeAttempt {
+  const last = earlier.at(-1);
+  if (last === undefined) throw new Error("the process run cannot be the first of its part");
+  const evidence = { run: planned.name, status: "unknown", problem: obstacle, metrics: [] } as const;
+  return { ...last, close() {}, planned, conditions, evidence, signs: { hasFailed: true, obstacle } };
+}
+
+function excuse(attempt: MadeAttempt, obstacle: string): MadeAttempt {
+  return { ...attempt, signs: { hasFailed: true, obstacle } };
+}
+
+function findOurFault(attempt: MadeAttempt, { mayBeOurFault }: Prepared): string | undefined {
+  const { hasSetupFailed, isProven = false } = attempt.signs;
+  if (!mayBeOurFault?.({ hasStarted: !hasSetupFailed, isProven, errors: collectErrors(attempt) }))
+    return undefined;
+  return `its failure may be due to the way that glomers starts it${quoteError(attempt)}`;
+}
+
+function collectErrors(attempt: MadeAttempt): string {
+  const texts = attempt.run.outcome.events.map((event) => event.kind === "send" && bodyField(event, "text"));
+  return [...listLogLines(attempt), ...texts.filter((text) => typeof text === "string")].join("\n");
+}
+
+function quoteError(attempt: MadeAttempt): string {
+  const error = findLoggedError(listLogLines(attempt));
+  return error === null ? "" : `: "${escapeControls(error.message)}"`;
+}
+
+function listLogLines({ run }: MadeAttempt): readonly string[] {
+  return run.outcome.events.flatMap((event) => (event.kind === "log" ? event.line : []));
+}

@@ -1,0 +1,184 @@
+/**
+ * Runs a part's tests in real time. Running them one by one would take minutes, mostly spent waiting. To save
+ * time, extra tests get a short recovery period, and long runs start early. If these shortcuts may have
+ * caused a failure, the retry rules repeat the run.
+ */
+import {
+  type Conditions,
+  type Evidence,
+  examineRun,
+  hasShortRecovery,
+  listRequirements,
+  nameRun,
+  type Overlap,
+  type Part,
+  type PlannedRun,
+  type RealTimeFacts,
+  readRealTimeSigns,
+  SHORT_RECOVERY_SECONDS,
+  withLoad,
+} from "@gossip-glomers/challenges";
+import { describeSuspension } from "@gossip-glomers/engine";
+import { findCarriedFile } from "../run/carried-files.ts";
+import { watchForCrash } from "../run/crash-watch.ts";
+import { listFaultNames } from "../run/fault-options.ts";
+import type { Executor, StartOptions } from "./create-executor.ts";
+import { EarlyRuns } from "./early-runs.ts";
+import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
+import { describeRepeatAlone } from "./make-attempts.ts";
+import type { PartContext } from "./task.ts";
+
+export interface ProcessSettings extends Pick<PartContext, "waitUntilAlone"> {
+  readonly part: Part;
+  /** The part's runs, as planned for real time. */
+  readonly plan: readonly PlannedRun[];
+  readonly overlapsWith: Overlap;
+  readonly signal: AbortSignal;
+  notify(line: string): void;
+}
+
+export interface ProcessRunner extends Runner {
+  /** Starts a run in parallel with the simulated runs. A later call to `begin` awaits its result. */
+  startEarly(planned: PlannedRun, conditions: Conditions): void;
+}
+
+export function createProcessRunner(settings: ProcessSettings, executor: Executor): ProcessRunner {
+  const { part, plan, overlapsWith, signal } = settings;
+  const runs = new EarlyRuns(executor);
+  /**
+   * The files to hide from the nodes. We list them only once, when first needed. A later listing could
+   * include a source file that the user has edited in the meantime.
+   */
+  let hiddenFiles: readonly string[] = [];
+
+  /**
+   * Converts a run from the virtual-time plan to its real-time version, which has different waits and another
+   * message budget.
+   */
+  function adapt(planned: PlannedRun, { clock }: Conditions): PlannedRun {
+    const adapted = plan.find(({ name }) => name === planned.name) ?? planned;
+    return clock === "real in full" ? { ...planned, budget: adapted.budget } : adapted;
+  }
+
+  function toStartOptions(planned: PlannedRun, conditions: Conditions): StartOptions {
+    return {
+      recoverySeconds: hasShortRecovery({ planned, conditions }) ? SHORT_RECOVERY_SECONDS : undefined,
+      mayEndEarly: conditions.clock !== "real in full" && conditions.looksForStorm,
+      hiddenFiles: conditions.seesOldFiles ? [] : hiddenFiles,
+    };
+  }
+
+  function startLaterRuns(current: PlannedRun, conditions: Conditions): void {
+    if (overlapsWith === "none" || conditions.isAlone || !conditions.seesOldFiles) return;
+    // Do not start the official test early if it has limits, because parallel runs would distort its metrics.
+    const isSuited = {
+      extra: !conditions.hasShortRecovery,
+      official: listRequirements(part).length === 0,
+      "follow-up": false,
+    };
+    for (const later of plan.slice(plan.indexOf(current) + 1)) {
+      if (isSuited[later.kind]) runs.startEarly(later, toStartOptions(later, conditions));
+    }
+  }
+
+  async function attemptRun(
+    { planned: given, earlier }: Position,
+    conditions: Conditions,
+    extra: StartOptions = {},
+  ): Promise<MadeAttempt> {
+    const planned = adapt(given, conditions);
+    const unsaved = await runs.finish(planned, { ...toStartOptions(planned, conditions), ...extra });
+    const { outcome, machineLoad } = unsaved.run;
+    const evidence = withLoad(examineRun(part, planned, unsaved.run), outcome, machineLoad);
+    const attempt = { ...unsaved, planned, evidence, conditions };
+    // Search for the nodes' files only after a failure, because the search is slow.
+    const files = evidence.problem === null ? {} : searchFiles(evidence, isFirstRun(earlier, conditions));
+    const facts = { ...files, overlap: findOverlap(planned, conditions) };
+    return { ...attempt, signs: readRealTimeSigns(part, attempt, facts) };
+  }
+
+  function findOverlap(planned: PlannedRun, { isAlone }: Conditions): Overlap {
+    if (overlapsWith === "other parts" && !isAlone) return overlapsWith;
+    return runs.hasOverlapped(planned) ? "own runs" : "none";
+  }
+
+  function searchFiles({ isProven }: Evidence, isFirst: boolean): Omit<RealTimeFacts, "overlap"> {
+    // A file that no node reads, such as a log, cannot explain a crash or a wrong answer.
+    const isSuspect = (file: string): boolean => !isProven || executor.mayCarryState(file, isFirst);
+    return {
+      writtenFile: executor.listWrittenFiles().find(isSuspect),
+      hasUsedFile: executor.listCandidateFiles(false).length > 0,
+      mayCarryFile: plan[0]?.kind === "extra" && executor.listCandidateFiles(isFirst).length > 0,
+    };
+  }
+
+  /** Reruns the test as a process, and stops at the first sign of a crash. */
+  async function checkCrash(position: Position, conditions: Conditions, failed: MadeAttempt) {
+    // A timeout counts as a crash only in a fault-free run, because faults can make a correct node time out.
+    const endsAtTimeout = failed.signs.wasStopped === true && listFaultNames(failed.run.options).length === 0;
+    const crashWatch = watchForCrash({ hasIdleCore: executor.hasRoom, endsAtTimeout });
+    const attempt = await attemptRun(position, conditions, { crashWatch }).finally(crashWatch.stop);
+    if (!crashWatch.signal.aborted) return attempt;
+    const isProven = attempt.signs.isProven === true || crashWatch.hasSetupStalled();
+    return { ...attempt, signs: { ...attempt.signs, hasCrashed: true, isProven } };
+  }
+
+  async function lookForCarriedFile({ earlier }: Position, conditions: Conditions, failed: MadeAttempt) {
+    const [planned = failed.planned] = plan;
+    const carriedFile = await findCarriedFile(
+      executor.listCandidateFiles(isFirstRun(earlier, conditions)),
+      async () => {
+        const probe = await attemptRun({ planned, earlier }, { ...conditions, clock: "real" });
+        probe.close();
+        return probe.evidence.problem !== null && !signal.aborted;
+      },
+    );
+    return {
+      ...failed,
+      conditions,
+      signs: { hasFailed: carriedFile !== null, carriedFile: carriedFile ?? undefined },
+    };
+  }
+
+  return {
+    begin(position, conditions) {
+      executor.follow(position.planned, position.earlier);
+      // Let the first run execute alone, because most failures occur in it. If another run overlapped it, we
+      // would have to retry each failure to rule out interference.
+      if (position.earlier.length > 0) startLaterRuns(adapt(position.planned, conditions), conditions);
+      return attemptRun(position, conditions);
+    },
+    async repeat(position, { cause, conditions, failed }) {
+      await runs.cancel();
+      if (cause === "load" || (cause === "overlap" && overlapsWith === "other parts")) {
+        const { name } = position.planned;
+        const suspension = describeSuspension(failed.run.machineLoad);
+        settings.notify(
+          suspension === null
+            ? describeRepeatAlone(name, cause)
+            : `The ${nameRun(name)} was ${suspension}. Rerunning it.`,
+        );
+        await settings.waitUntilAlone();
+        if (signal.aborted) return { ...failed, conditions };
+      }
+      executor.follow(position.planned, position.earlier);
+      if (conditions.control === "first run") return lookForCarriedFile(position, conditions, failed);
+      if (cause === "stand-in") return checkCrash(position, conditions, failed);
+      if (cause !== "old files") return attemptRun(position, conditions);
+      hiddenFiles = executor.listWrittenFiles();
+      let writesNoFiles = true;
+      const attempt = await attemptRun(position, conditions, { onWritten: () => (writesNoFiles = false) });
+      return { ...attempt, signs: { ...attempt.signs, writesNoFiles } };
+    },
+    startEarly: (planned, conditions) => runs.startEarly(planned, toStartOptions(planned, conditions), true),
+    close: () => runs.cancel(),
+  };
+}
+
+/**
+ * Whether this is the part's first run. In a first run, we can attribute any new file to the run itself. A
+ * run that waited for other parts to finish does not count as first.
+ */
+function isFirstRun(earlier: Position["earlier"], { isAlone }: Conditions): boolean {
+  return earlier.length === 0 && !isAlone;
+}

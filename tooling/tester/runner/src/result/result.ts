@@ -1,0 +1,32 @@
+/** The result of a run, from which a command derives its exit code, its JSON and its JUnit report. */
+
+import type { Metrics } from "@gossip-glomers/challenges";
+import { hasFailed, type Status } from "@gossip-glomers/engine/data";
+import type { ResultVerdict, TestResult } from "@gossip-glomers/report/terminal";
+
+/** Plain data, so that a child process can send it. */
+export interface Result extends Omit<TestResult, "name" | "verdict" | "measures"> {
+  readonly status: Status;
+}
+
+/** Returns the result as `--json` and `--junit` show it. */
+export function toTestResult(
+  name: string,
+  { status, findings, page, store, again }: Result,
+  metrics: Metrics,
+): TestResult {
+  return {
+    name,
+    verdict: toVerdict(status),
+    findings,
+    page,
+    store,
+    again,
+    measures: Object.fromEntries(metrics),
+  };
+}
+
+function toVerdict(status: Status): ResultVerdict {
+  if (hasFailed(status)) return "failed";
+  return status === "valid" ? "passed" : "unknown";
+}

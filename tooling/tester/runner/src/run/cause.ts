@@ -1,0 +1,92 @@
+/**
+ * Classifies failures. A run's cause is the kind of its first error finding. Sweeps treat two failures
+ * with the same cause as the same bug.
+ */
+
+import { hasEndedInStorm } from "@gossip-glomers/challenges";
+import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
+import type { RunOutcome } from "@gossip-glomers/engine";
+import { hasFaults } from "@gossip-glomers/trace";
+
+/** A run with fewer successful operations than this may be inconclusive purely by chance. */
+const MIN_SUCCESSES = 50;
+
+/**
+ * Returns the cause of a failure, or null if the run is valid or inconclusive. Also returns null if the nodes
+ * were merely unavailable, and the injected faults can explain that.
+ *
+ * @param hadFaults - whether faults were injected; by default, whether the run shows any
+ */
+export function failureCause(outcome: RunOutcome, hadFaults = hasRunFaults(outcome)): string | null {
+  if (outcome.kind === "crashed") return "crash";
+  // Ignore a run that a message storm cut short. Its errors may only be due to the early end.
+  if (hasEndedInStorm(outcome)) return null;
+  const errors = errorFindings(outcome);
+  const [first] = errors;
+  const signs = errors.map((error) => getTraits(error).unavailability);
+  const isOnlyUnavailable =
+    first !== undefined &&
+    !signs.includes(null) &&
+    (signs.includes("failures") || countSucceeded(outcome) < MIN_SUCCESSES);
+  if (isOnlyUnavailable && hadFaults) return null;
+  if (first?.kind === "broken-invariant") return `${first.kind}: ${first.signature}`;
+  return first?.kind ?? (outcome.judged.valid === false ? "invalid" : null);
+}
+
+/** Returns the crash signature if the whole run or a single node crashed. Returns null for other failures. */
+export function findCrashSignature(outcome: RunOutcome): string | null {
+  if (outcome.kind === "crashed") return outcome.signature ?? null;
+  const [first] = errorFindings(outcome);
+  return first?.kind === "exited" ? (first.signature ?? null) : null;
+}
+
+/**
+ * Builds a name from the failure's cause, plus the signature for a crash. A sweep shrinks only one failure
+ * per name.
+ */
+export function nameFailure(cause: string, outcome: RunOutcome): string {
+  const signature = findCrashSignature(outcome);
+  return signature === null ? cause : `${cause}, ${signature}`;
+}
+
+/**
+ * A more lenient `failureCause` for a sweep's random runs. If few operations succeeded, we excuse
+ * unavailability even without injected faults. A slow network or the first leader election can make every
+ * operation of one type fail by chance.
+ */
+export function sweepFailureCause(outcome: RunOutcome): string | null {
+  return failureCause(outcome, hasRunFaults(outcome) || countSucceeded(outcome) < MIN_SUCCESSES);
+}
+
+/** Whether the run's first error says that some operation type never succeeded. */
+export function isNoSuccess(outcome: RunOutcome): boolean {
+  const [first] = errorFindings(outcome);
+  return first !== undefined && getTraits(first).unavailability === "failures" && !hasEndedInStorm(outcome);
+}
+
+/**
+ * Maps each warning kind to the headline of its first warning. Skips routine warnings that correct nodes also
+ * get.
+ */
+export function notableWarnings(outcome: RunOutcome): ReadonlyMap<string, string> {
+  const findings = outcome.kind === "crashed" ? [] : outcome.judged.findings;
+  const warnings = findings.filter(
+    (finding) => finding.severity === "warning" && !getTraits(finding).isRoutineWarning,
+  );
+  return new Map(warnings.toReversed().map(({ kind, story }) => [kind, story.headline]));
+}
+
+function errorFindings(outcome: RunOutcome): readonly Finding[] {
+  if (outcome.kind === "crashed") return [];
+  return outcome.judged.findings.filter(isReasonForVerdict);
+}
+
+function countSucceeded(outcome: RunOutcome): number {
+  return outcome.kind === "judged"
+    ? outcome.judged.run.history.filter(({ type }) => type === "ok").length
+    : 0;
+}
+
+function hasRunFaults(outcome: RunOutcome): boolean {
+  return outcome.kind === "judged" && hasFaults(outcome.judged.run);
+}

@@ -1,0 +1,214 @@
+/**
+ * Runs one test. All commands share this code. An executable (`--bin`) runs as child processes in real time.
+ * A module (`--module`) runs in a worker thread in virtual time. The engine handles everything else
+ * identically for both.
+ */
+import {
+  buildTestCommand,
+  type CreateEnvironment,
+  getStatus,
+  inVirtualTime,
+  type RunOutcome,
+  runAndJudge,
+} from "@gossip-glomers/engine";
+import { type Executable, toHostOptions } from "@gossip-glomers/host/build/executable";
+import { isBeingDebugged } from "@gossip-glomers/host/debugger";
+import type { LoadInThisThread, ResolvedModule, SourceLines } from "@gossip-glomers/host/runtime";
+import { createErrorLocator } from "@gossip-glomers/javascript/server/error-locator";
+import { createSenderLocator } from "@gossip-glomers/javascript/server/sender-locator";
+import type { FunctionSubject, TestSubject } from "@gossip-glomers/programs/resolved-subject";
+import { enterScratchFolders } from "@gossip-glomers/programs/scratch-folders";
+import type { Node } from "@gossip-glomers/protocol";
+import {
+  leaveNodeContext,
+  muteNodeConsole,
+  nodeGuard,
+  ProcessHost,
+  RunFolders,
+  WallClock,
+} from "@gossip-glomers/simulator/node";
+import type { TraceEvent } from "@gossip-glomers/trace";
+import { SpooledLogs } from "@gossip-glomers/trace/store";
+import { getCliName } from "../cli-name.ts";
+import { watchRun } from "../watchdog/watchdog.ts";
+import type { BaseRunConfig, Execution } from "./execution.ts";
+import { LoadMonitor } from "./machine-load.ts";
+import { runOnWorker } from "./run-on-worker.ts";
+import { Semaphore } from "./semaphore.ts";
+import { type Test, withSubjectDefaults } from "./test.ts";
+
+/** The ways in which a caller observes, steers and ends a run. */
+export type RunControls = Omit<BaseRunConfig, keyof Test>;
+
+/** A test and its outcome. */
+export interface CompletedRun extends Test, Execution {
+  /** The command that repeats the run. */
+  readonly again: string;
+  /** The full text of any logs that are truncated in the trace. */
+  readonly longLogs?: SpooledLogs;
+  /** Set if the run did not record which source lines sent its messages. A repeat can add them. */
+  readonly omitsSourceLines?: boolean;
+  /** Set if a search chose the order of messages. A rerun of the seed would have another order. */
+  readonly isExplored?: boolean;
+  /** How many events a rerun has annotated with source lines, counting from the first event. */
+  readonly repeatedEvents?: number;
+  /** True if a rerun without faults produced the same kind of error as this run's first finding. */
+  readonly failsWithoutFaults?: boolean;
+}
+
+/** Under a debugger, programs take turns in this thread. */
+const debuggedThread = new Semaphore(1);
+
+/** Runs and judges a test. Skips source lines if they are costly, because `explainFailure` can add them. */
+export async function runForVerdict(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
+  const test = withSubjectDefaults(given);
+  const again = controls.again ?? buildTestCommand(test.options, test.seed, getCliName());
+  const omitsSourceLines = hasCostlyLines(test.subject) && controls.omitsSourceLines !== false;
+  const longLogs = new SpooledLogs();
+  const execution = await execute(test, {
+    ...controls,
+    again,
+    omitsSourceLines,
+    writeLogFile: longLogs.append.bind(longLogs),
+  });
+  const fallback = await loadFallbackIfNeeded(test.subject, execution.outcome);
+  if (fallback === null) return { ...test, again, longLogs, omitsSourceLines, ...execution };
+  longLogs.discard();
+  controls.onRestart?.(execution.outcome);
+  return runForVerdict({ ...test, subject: fallback }, controls);
+}
+
+/**
+ * Loads the program's fallback version if the run hit a feature that virtual time does not support. We decide
+ * this separately for each run, so that earlier runs cannot affect a verdict.
+ */
+export async function loadFallbackIfNeeded(
+  subject: TestSubject,
+  outcome: RunOutcome,
+): Promise<ResolvedModule | null> {
+  if (subject.kind !== "module" || outcome.kind !== "crashed") return null;
+  const need = outcome.realTimeNeed;
+  if (need?.cause !== "lack" || subject.loadFallback === undefined) return null;
+  return subject.loadFallback(need);
+}
+
+/** Whether we can make this subject's runs much faster by not recording source lines. */
+export function hasCostlyLines(subject: TestSubject): boolean {
+  return chooseSourceLines(subject) !== "always";
+}
+
+/** Whether this subject always needs a rerun to record source lines, even when we run only a single test. */
+export function defersSourceLines(subject: TestSubject): boolean {
+  return chooseSourceLines(subject) === "on repeat";
+}
+
+function chooseSourceLines(subject: TestSubject): SourceLines {
+  if (subject.kind === "module") return subject.runtime.chooseSourceLines(subject.pool.program);
+  return subject.kind === "function" ? "on repeat" : "always";
+}
+
+/** Runs a test on its subject's host, with exactly these controls. */
+export async function execute({ subject, ...test }: Test, controls: RunControls): Promise<Execution> {
+  const config = { ...controls, ...test };
+  switch (subject.kind) {
+    case "bin":
+      return runProcesses(subject, config);
+    case "function":
+      return runFunction(subject, config);
+    case "module": {
+      // Only a worker can detect a node's real I/O.
+      const mayMove = config.stopsAtRealIo !== true && isBeingDebugged();
+      const load = mayMove && subject.runtime.getThreadLoader?.(subject.pool.program);
+      return load ? runUnderDebugger(subject, load, config) : runOnWorker(subject, config);
+    }
+  }
+}
+
+async function runUnderDebugger(
+  { pool, runtime }: ResolvedModule,
+  load: LoadInThisThread,
+  config: BaseRunConfig,
+): Promise<Execution> {
+  const { runInThisThread } = await import("@gossip-glomers/host/worker/run-in-this-thread");
+  const release = await debuggedThread.acquire(1);
+  const { mayShareState } = runtime;
+  const run = (dataDirectory?: string) =>
+    useThisThread(config, (rest) => runInThisThread(() => load(dataDirectory), { ...rest, mayShareState }));
+  const { outcome, files, ioReach } = await pool.withoutWorker(run).finally(release);
+  return { outcome, machineLoad: null, files: getStatus(outcome) === "valid" ? [] : files, ioReach };
+}
+
+/** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
+async function runProcesses(program: Executable, config: BaseRunConfig): Promise<Execution> {
+  // Our test suite sets this variable when it runs under CPU load, so that no test accidentally depends on
+  // machine speed.
+  if (process.env.GLOMERS_TEST_FORBID_REAL_TIME === "1") {
+    throw new Error(
+      "This test runs in real time. Give it --virtual, or move it to a *.real.test.ts or a *.nightly.test.ts.",
+    );
+  }
+  const folders = new RunFolders();
+  const entered = await enterScratchFolders(program, folders);
+  const hostOptions = { ...toHostOptions(entered), rewriteLog: entered.restorePaths };
+  const monitor = new LoadMonitor();
+  const onSpawn = (node: string, pid: number): void => monitor.follow(node, pid);
+  const environment: CreateEnvironment = ({ muteOnFault }) => {
+    const clock = new WallClock();
+    const host = new ProcessHost({ clock, ...hostOptions, folders, muteOnFault, onSpawn });
+    return { clock, host };
+  };
+  function write(event: TraceEvent): void {
+    if (event.kind === "op") monitor.endSetup();
+    config.trace?.write(event);
+  }
+  try {
+    const outcome = await runAndJudge({
+      ...config,
+      environment,
+      trace: { write },
+      limitsStorms: true,
+      machineLoad: () => monitor.stop(),
+    });
+    const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
+    const stateFiles = entered.listStateFiles?.() ?? [];
+    entered.collectWrittenFiles?.();
+    return { outcome, machineLoad: monitor.stop(), files: folders.readFiles(!isValid), stateFiles };
+  } finally {
+    monitor.stop();
+    folders.remove();
+  }
+}
+
+/**
+ * Runs a server function in this thread. An endless loop cannot be stopped here, so the watchdog only reports
+ * the seed.
+ */
+async function runFunction(
+  { server, sourceRoot, onUncaughtError }: FunctionSubject,
+  config: BaseRunConfig,
+): Promise<Execution> {
+  const takesStacks = sourceRoot !== undefined && config.omitsSourceLines !== true;
+  const createLocator = takesStacks ? (node: Node) => createSenderLocator(node, sourceRoot) : undefined;
+  const locateError = sourceRoot && createErrorLocator(sourceRoot);
+  const environment = inVirtualTime(server, {
+    guard: nodeGuard,
+    createLocator,
+    locateError,
+    onUncaughtError,
+  });
+  const outcome = await useThisThread(config, (rest) =>
+    runAndJudge({ ...rest, environment, mayShareState: true }),
+  )
+    .finally(leaveNodeContext)
+    .finally(watchRun(config.seed));
+  return { outcome, machineLoad: null, files: [] };
+}
+
+/** The observer is dropped, because it reads the real clock. */
+function useThisThread<Result>(
+  { observer: _, mutesOutput, ...config }: BaseRunConfig,
+  run: (config: BaseRunConfig) => Promise<Result>,
+): Promise<Result> {
+  const unmute = mutesOutput === true ? muteNodeConsole() : undefined;
+  return run(config).finally(unmute);
+}

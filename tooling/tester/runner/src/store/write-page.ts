@@ -1,0 +1,106 @@
+/** Writes the HTML report of a run into the run's folder. */
+
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import type { JudgedRun } from "@gossip-glomers/engine";
+import { hasFormerDefaults, printTrace, readJudgedRun, readStoredPart } from "@gossip-glomers/engine/stored";
+import {
+  buildPageData,
+  buildShrunkPage,
+  leadWithPart,
+  type PageData,
+  withRecording,
+} from "@gossip-glomers/report";
+import { renderPage } from "@gossip-glomers/report/html";
+import { writeAtomically } from "@gossip-glomers/trace/file-system";
+import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/trace/store";
+import { startWithThisCopy } from "../cli-name.ts";
+import { debugCommandFor } from "./blame.ts";
+import { toBrowserUrl } from "./browser-url.ts";
+import { readCaveatFile } from "./caveat-file.ts";
+import { readCodeFile } from "./code-file.ts";
+
+export const PAGE_FILE = "page.html";
+
+/** The subfolder of a run that contains its shrunk version. */
+export const SHRUNK_FOLDER = "shrunk";
+
+/** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
+const MAX_TRACE_BYTES = 150_000_000;
+
+/** Whether Maelstrom wrote more to the run's log after we saved the HTML report. */
+export function isPageOutdated(directory: string): boolean {
+  const log = join(directory, "jepsen.log");
+  return existsSync(log) && statSync(log).mtimeMs > statSync(join(directory, PAGE_FILE)).mtimeMs;
+}
+
+/** @param runPath - the run's folder, or a history file */
+export function renderRunPage(runPath: string, judged: JudgedRun): string {
+  const debugCommand = debugCommandFor(runPath, judged);
+  const code = readCodeFile(runPath);
+  const caveat = readCaveatFile(runPath);
+  const runPage = buildPageData(withCurrentCommand(runPath, judged), debugCommand);
+  const page = leadWithPart(runPage, readStoredPart(runPath, disk));
+  const data = {
+    ...page,
+    findings: withRecording(page.findings, code, judged.run),
+    ...(code !== null && { code }),
+    ...(caveat !== null && { caveat }),
+    ...loadShrunkRun(runPath),
+  };
+  return renderPage(data, loadGzippedTrace(runPath, judged));
+}
+
+/**
+ * Writes the page atomically. It never throws, because a run must get its verdict even without a page.
+ *
+ * @param runPath - the run's folder, or a history file, in which case the page is written next to it
+ * @returns the page's URL, or null if it could not be written
+ */
+export function writePage(runPath: string, judged: JudgedRun): string | null {
+  const path = isFile(runPath) ? `${runPath}.html` : join(runPath, PAGE_FILE);
+  try {
+    writeAtomically(path, renderRunPage(runPath, judged));
+    return toBrowserUrl(path);
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * If an older release stored the run, makes the rerun command use this copy of `glomers`. We add options to
+ * such a command to restore old defaults, and the older release does not support them.
+ */
+function withCurrentCommand(runPath: string, judged: JudgedRun): JudgedRun {
+  if (judged.again === null || !hasFormerDefaults(runPath, disk)) return judged;
+  return { ...judged, again: startWithThisCopy(judged.again) };
+}
+
+function loadShrunkRun(runPath: string): Pick<PageData, "shrunk"> {
+  const folder = join(runPath, SHRUNK_FOLDER);
+  if (!existsSync(folder)) return {};
+  try {
+    return {
+      shrunk: buildShrunkPage(withCurrentCommand(folder, readJudgedRun(folder, disk)), readCodeFile(folder)),
+    };
+  } catch {
+    // An unreadable shrunk run must not break the original run's page.
+    return {};
+  }
+}
+
+/** Returns null if the trace is too large. Maelstrom stores no trace, so one is built from its files. */
+function loadGzippedTrace(runPath: string, judged: JudgedRun): Uint8Array | null {
+  const file = traceFile(runPath);
+  if (file === null) return gzipSync(printTrace(judged));
+  // Assume that the unpacked trace is at least twice the size of the gzip file. Unpacking it to check would
+  // take another 300 MB of memory.
+  if (file.endsWith(".gz") && statSync(file).size > MAX_TRACE_BYTES / 2) return null;
+  try {
+    return readGzippedTrace(file, MAX_TRACE_BYTES);
+  } catch (error) {
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}
