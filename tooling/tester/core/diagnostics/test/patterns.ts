@@ -1,5 +1,5 @@
 /** Builds regular expressions from phrases, so that other packages' tests need not spell out their wording. */
-import { type Phrase, phrase, render } from "../src/index.ts";
+import { type Phrase, phrase, render } from "@gossip-glomers/diagnostics";
 
 /** In a pattern, this matches any number, and captures it. */
 export const ANY_NUMBER = 987;
