@@ -4,7 +4,7 @@
  * 1. **Find.** `find/choose-program.ts` picks a `ChosenProgram`: plain data, for which none of its code has run.
  * 2. **Build.** `resolve-program.ts` runs its build command, and hashes its inputs (`inputs/`).
  * 3. **Load.** `Program.load` locates the executable, or compiles the module for the worker threads.
- * 4. **Run.** `run/run-test.ts` takes what was loaded, and makes any number of runs.
+ * 4. **Run.** The runner's `run-test.ts` takes what was loaded, and makes any number of runs.
  *
  * A command that is given its program, and runs no build command, begins at the third step with `createProgram`.
  */

@@ -2,8 +2,8 @@
  * Drivers that pause a node in a debugger before its next message.
  *
  * Native debuggers attach to the running process. pdb cannot attach before Python 3.14, and Node's inspector
- * must be opened from inside the process. For these two, we load a hook from `templates/debug` through an
- * environment variable. The node therefore starts exactly as in the original run, even through a wrapper
+ * must be opened from inside the process. For these two, we load a hook from `templates/files/debug` through
+ * an environment variable. The node therefore starts exactly as in the original run, even through a wrapper
  * script.
  *
  * The hook writes its pid to a file and waits for SIGUSR2. If a launcher starts another process, the new pid

@@ -4,7 +4,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** `scripts/copy-assets.ts` copies this folder into the build output. */
+/** The CLI's `scripts/copy-assets.ts` copies this folder next to its bundle. */
 export const SHIM_FOLDER: string = fileURLToPath(new URL("./shim/", import.meta.url));
 
 export const OLDEST_RUST = "1.70";

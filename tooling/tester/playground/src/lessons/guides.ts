@@ -16,7 +16,7 @@ interface PlaygroundGuide {
   readonly solution: Hint;
 }
 
-/** The first two hints suit any language, and come from the engine's task. */
+/** The first two hints suit any language, and come from the part's task. */
 export interface Guide extends PlaygroundGuide {
   readonly question: Hint;
   readonly idea: Hint;

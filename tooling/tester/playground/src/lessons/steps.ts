@@ -1,6 +1,6 @@
 /**
  * The six challenges in fourteen steps. Each step poses a problem, and begins with a failing node. Within a
- * challenge, that node is the previous step's solution. The engine defines each step's task, official test
+ * challenge, that node is the previous step's solution. `challenges` defines each step's task, official test
  * and limits under the same id.
  *
  * The texts state what must hold, and leave the code to the hints in `guides.ts`. They use the markup of

@@ -1,6 +1,6 @@
 /**
  * Hashes all that a pass depends on: a program's code and data, its build, its arguments and its environment.
- * `list-inputs.ts` finds the files, and `challenges/passed-parts.ts` stores the digests with each pass.
+ * `list-inputs.ts` finds the files, and the CLI's `passed-parts.ts` stores the digests with each pass.
  */
 
 import { createHash } from "node:crypto";

@@ -1,7 +1,4 @@
-/**
- * Executes a plan's runs until there is enough evidence for a verdict, retrying each as the engine's rules
- * require.
- */
+/** Executes a plan's runs until there is enough evidence for a verdict, following the retry rules. */
 import {
   type Conditions,
   doesPartMove,

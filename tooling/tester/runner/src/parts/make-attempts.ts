@@ -1,6 +1,6 @@
 /**
- * The retry loop for runs on our simulator and on Maelstrom. After each attempt, the engine's rules decide
- * whether to retry.
+ * The retry loop for runs on our simulator and on Maelstrom. After each attempt, the challenges' rules
+ * decide whether to retry.
  */
 import {
   type Attempt,

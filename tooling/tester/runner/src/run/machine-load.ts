@@ -1,6 +1,6 @@
 /**
- * Measures how long this process and the nodes wait for a CPU during a real-time run. The engine's
- * `machine-load.ts` decides which failures those waits can explain.
+ * Measures how long this process and the nodes wait for a CPU during a real-time run.
+ * `challenges/src/machine-load.ts` decides which failures those waits can explain.
  */
 import { availableParallelism, cpus } from "node:os";
 import { performance } from "node:perf_hooks";

@@ -12,7 +12,10 @@ export interface Budget {
 
 export const REAL_TIME_SECONDS = 120;
 
-/** Chosen with `bench/systems.ts --shrink`. JavaScript nodes take up to half a minute for this many events. */
+/**
+ * Chosen with `cli/bench/systems.ts --shrink`. JavaScript nodes take up to half a minute for this many
+ * events.
+ */
 const MAX_EVENTS = 600_000;
 
 /** Stops a search whose work the events do not reflect. A machine that is merely busy should not reach it. */

@@ -6,10 +6,10 @@
  * goroutine's *timer mark*, which build/library-features.ts propagates on every wakeup.
  *
  * A line belongs to the execution of the message or timer that caused it, unless its call is in the middle of
- * other work (see `record/calls.ts`). There are two more exceptions. If a goroutine
- * starts after the node's setup, all its lines go to one execution, unless it is a worker (see
- * `record/turns.ts`). Lines caused by a reply go to the execution that sent the request, so that a callback
- * appears after its call.
+ * other work (see `host/src/record/calls.ts`). There are two more exceptions. If a goroutine starts after the
+ * node's setup, all its lines go to one execution, unless it is a worker (see `host/src/record/turns.ts`).
+ * Lines caused by a reply go to the execution that sent the request, so that a callback appears after its
+ * call.
  */
 
 import { isWrite } from "@gossip-glomers/host/record/accesses";

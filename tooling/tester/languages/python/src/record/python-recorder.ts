@@ -5,7 +5,7 @@
  * A *strand* is a thread or task (see `strands.py`). If a strand is handling a message, its statements belong
  * to that message. A background strand handles no message, or only a setup message. Its statements belong to
  * the timer that woke the strand. Without a timer, they belong to the current turn's message. But a strand
- * that is in the middle of other work stays with that work (see `record/calls.ts`).
+ * that is in the middle of other work stays with that work (see `host/src/record/calls.ts`).
  */
 
 import { type Effect, ProtocolError, readNumber, readString } from "@gossip-glomers/host/process/protocol";

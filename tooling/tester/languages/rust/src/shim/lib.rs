@@ -4,7 +4,7 @@
 //! The program's threads are real, but only the one that holds the *baton* runs. When all of them wait, the node's
 //! *turn* ends, and the simulator goes on. The seed chooses among the ready threads, so a run is a function of it.
 //!
-//! `README.md` has the design, and `process/protocol.ts` the protocol. Start reading at `turns.rs`.
+//! `README.md` has the design, and `host/src/process/protocol.ts` the protocol. Start reading at `turns.rs`.
 #![deny(unsafe_code, unsafe_op_in_unsafe_fn)]
 
 #[cfg(not(all(target_arch = "x86_64", target_os = "linux", target_env = "gnu")))]

@@ -1,4 +1,4 @@
-//! Parses the requests of `process/protocol.ts`, and encodes the replies.
+//! Parses the requests of `host/src/process/protocol.ts`, and encodes the replies.
 
 use std::io::Write;
 

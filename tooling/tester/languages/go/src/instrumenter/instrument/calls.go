@@ -43,7 +43,7 @@ func (f *sourceFile) addEntry(statement ast.Stmt, name string) {
 	}
 }
 
-// describeStructure returns the last field that parseStatement in go/record/process-recorder.ts reads.
+// describeStructure returns the last field that parseStatement in record/process-recorder.ts reads.
 func (f *sourceFile) describeStructure(statement ast.Stmt, action string) string {
 	if name, isEntry := f.entries[statement]; isEntry && action != "pass" {
 		return "func," + name

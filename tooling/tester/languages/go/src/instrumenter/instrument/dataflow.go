@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// describeFlow returns the fields that parseStatement in go/record/process-recorder.ts reads.
+// describeFlow returns the fields that parseStatement in record/process-recorder.ts reads.
 func (f *sourceFile) describeFlow(statement ast.Stmt, action string) string {
 	var reads, declared []string
 	inspectHead(statement, func(node ast.Node) {

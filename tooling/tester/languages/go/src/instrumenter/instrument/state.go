@@ -25,7 +25,7 @@ type statePath struct {
 	isIndirect bool
 }
 
-// stateWrite has one of ACCESS_KINDS in record/drafts.ts.
+// stateWrite has one of ACCESS_KINDS in host/src/record/drafts.ts.
 type stateWrite struct {
 	kind   string
 	target ast.Expr

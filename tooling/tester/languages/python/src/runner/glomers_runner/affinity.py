@@ -1,4 +1,4 @@
-"""Sets the cores of the simulator's thread and of the nodes, as `process/shared-core.ts` asks.
+"""Sets the cores of the simulator's thread and of the nodes, as `host/src/process/shared-core.ts` asks.
 
 The fork server does this, and no node, because a node's garbage collector would then run at other times.
 """

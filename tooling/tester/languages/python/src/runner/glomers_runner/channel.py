@@ -1,4 +1,4 @@
-"""The node's side of the protocol in `process/protocol.ts`."""
+"""The node's side of the protocol in `host/src/process/protocol.ts`."""
 
 from __future__ import annotations
 

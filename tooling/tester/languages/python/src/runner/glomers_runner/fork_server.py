@@ -1,4 +1,4 @@
-"""The fork server's side of the protocol in `process/protocol.ts`."""
+"""The fork server's side of the protocol in `host/src/process/protocol.ts`."""
 
 from __future__ import annotations
 

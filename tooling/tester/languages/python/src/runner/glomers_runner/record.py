@@ -1,4 +1,4 @@
-"""The hooks that `rewrite/records.py` inserts. `python/record/python-recorder.ts` reads their effects."""
+"""The hooks that `rewrite/records.py` inserts. `record/python-recorder.ts` reads their effects."""
 
 from __future__ import annotations
 

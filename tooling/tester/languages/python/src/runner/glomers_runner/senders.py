@@ -1,4 +1,4 @@
-"""Finds the author's line behind a message, from the stack, as `javascript/run/source-locator.ts` does.
+"""Finds the author's line behind a message, from the stack, as `javascript/src/run/source-locator.ts` does.
 
 The innermost frame is seldom the one to show: nearly every program writes through its own `send` and `reply`, or
 through a library. A helper may have any name. It gives itself away by serving several types of message, beginning with

@@ -1,4 +1,7 @@
-"""Identifies the state that an access reaches, by object and key. See `Access` in `record/drafts.ts`."""
+"""Identifies the state that an access reaches, by object and key.
+
+See `Access` in `host/src/record/drafts.ts`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""At the end of a run, says where each strand waits. `python/record/waits.ts` finds deadlocks and blocked handlers there."""
+"""At the end of a run, says where each strand waits. `record/waits.ts` finds deadlocks and blocked handlers there."""
 
 from __future__ import annotations
 

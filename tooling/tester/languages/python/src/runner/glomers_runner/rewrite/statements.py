@@ -30,7 +30,7 @@ DISPATCH = re.compile(r"(el)?if \S*(type|kind)\S* == [\w.\"'-]+:|match \S*(type|
 
 
 class Description(NamedTuple):
-    """The fields of `Statement` in `record/drafts.ts`. Spaces separate the names in a list."""
+    """The fields of `Statement` in `host/src/record/drafts.ts`. Spaces separate the names in a list."""
 
     last_line: int
     role: str
