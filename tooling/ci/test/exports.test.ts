@@ -19,7 +19,9 @@ test.each(workspaces)("each built export of $folder names its source first", ({ 
   for (const target of Object.values(exports)) {
     if (typeof target === "string") continue;
     expect(Object.keys(target)[0]).toBe(SOURCE_CONDITION);
-    expect(join(root, folder, target[SOURCE_CONDITION] ?? "")).toSatisfy(existsSync);
+    // For a pattern, such as `./src/*.ts`, check the folder.
+    const [path = ""] = (target[SOURCE_CONDITION] ?? "").split("*");
+    expect(join(root, folder, path)).toSatisfy(existsSync);
   }
 });
 
