@@ -51,7 +51,7 @@ export {
   SERVICES,
 } from "./model/address.ts";
 export { type Call, completeOpenCalls, followCalls, isMarkedFinal, pairCalls } from "./model/calls.ts";
-export { isValidErrorCode } from "./model/error-code.ts";
+export { isValidErrorCode, STATE_ERROR_CODES, STATE_ERROR_NAMES } from "./model/error-code.ts";
 export {
   type Disturbance,
   type Fate,
@@ -213,7 +213,7 @@ export type {
   TraceSink,
   UnquotedLine,
 } from "./trace/events.ts";
-export { createSendEvent, senderOf } from "./trace/events.ts";
+export { createSendEvent, MUTING_FAULTS, senderOf } from "./trace/events.ts";
 export {
   type Arrival,
   type ExecutedCall,

@@ -13,6 +13,7 @@ import { workloadContracts } from "@gossip-glomers/protocol/internal";
 import {
   bodyField,
   clientRequests,
+  ENVELOPE_FIELDS,
   type ExactJson,
   type ExpectedReply,
   isExactList,
@@ -94,11 +95,8 @@ function acceptsRequest(workload: WorkloadName, request: SendEvent): boolean {
   return violation === null;
 }
 
-/** Every reply may have these fields, whatever its shape. */
-const ENVELOPE_FIELDS: ReadonlySet<string> = new Set(["type", "msg_id", "in_reply_to"]);
-
 function isExtraField(shape: ReplyShape, field: string): boolean {
-  return !ENVELOPE_FIELDS.has(field) && !Object.hasOwn(shape, field);
+  return !ENVELOPE_FIELDS.includes(field) && !Object.hasOwn(shape, field);
 }
 
 /**

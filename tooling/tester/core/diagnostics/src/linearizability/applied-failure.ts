@@ -25,6 +25,7 @@ import {
   Journal,
   type Run,
   type SendEvent,
+  STATE_ERROR_CODES,
   senderOf,
 } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
@@ -41,11 +42,6 @@ import {
   type RegisterCall,
   summarizeCall,
 } from "./operations.ts";
-
-/**
- * Errors that report the register's state: key-does-not-exist, key-already-exists and precondition-failed.
- */
-const STATE_ERROR_CODES: readonly number[] = [20, 21, 22];
 
 /**
  * The step budget for each linearizability search in `findFailureThatResolves`. The search also gets one
@@ -77,7 +73,7 @@ export interface AppliedFailure {
 
 /** Whether an operation failed with an error that reports the register's state. */
 export function reportsState({ reply }: RegisterCall): boolean {
-  return reply !== undefined && STATE_ERROR_CODES.includes(Number(bodyField(reply, "code")));
+  return reply !== undefined && STATE_ERROR_CODES.has(Number(bodyField(reply, "code")));
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Turns the faults that a host recorded, such as malformed lines and exits, into findings. */
 
 import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
-import { getOrAdd, type NodeFault, type NodeFaultEvent, type Run } from "@gossip-glomers/trace";
+import { getOrAdd, MUTING_FAULTS, type NodeFaultEvent, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
@@ -10,14 +10,6 @@ import { quoteLastStderrLines } from "../logs/stderr.ts";
 import { explainBusyMachine } from "../triage/busy-machine.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainFault } from "./explain-fault.ts";
-
-/** After one of these, Maelstrom never reads the node's output again. */
-const MUTING_FAULTS: ReadonlySet<NodeFault["fault"]> = new Set([
-  "not-json",
-  "malformed-message",
-  "unknown-address",
-  "late-reply",
-]);
 
 /** Returns one finding for each node and kind of fault, in the order of their first occurrence. */
 export function explainNodeFaults(
@@ -45,7 +37,7 @@ export function explainNodeFaults(
     const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
     // If one of the `MUTING_FAULTS` is just a warning, we must be in Maelstrom compatibility mode. That mode
     // ignores all later output from the node.
-    const isMuted = severity === "warning" && MUTING_FAULTS.has(kind);
+    const isMuted = severity === "warning" && MUTING_FAULTS.includes(kind);
     const cases = events.map((event) => () => buildFaultCase(run, event, isMuted));
     findings.push(
       ...buildFindings(run, kind, severity, cases, { omittedCount: unrecordedCounts.get(group) ?? 0 }),

@@ -7,19 +7,13 @@
  * the node muted.
  */
 import { findAlteredStep, mergeValidity, type RunVerdict, type Validity } from "@gossip-glomers/checkers";
-import type { NodeFault, NodeFaultEvent, Run } from "@gossip-glomers/trace";
+import { MUTING_FAULTS, type NodeFault, type NodeFaultEvent, type Run } from "@gossip-glomers/trace";
 import { buildFindings } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { MaelstromVerdict, Oversight } from "../wording/phrases/results.ts";
 
 const INVISIBLE_FAULTS: readonly NodeFault["fault"][] = ["data-race", "deadlock"];
-const MUTING_FAULTS: readonly NodeFault["fault"][] = [
-  "not-json",
-  "malformed-message",
-  "unknown-address",
-  "late-reply",
-];
 
 export function explainDisagreement(
   run: Run,

@@ -16,18 +16,16 @@ import {
   type Operation,
   type Run,
   type SendEvent,
+  STATE_ERROR_CODES,
 } from "@gossip-glomers/trace";
 import { findInvocation } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
-
-/** Error codes that a working store also returns: key missing, key exists and precondition failed. */
-const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
 
 /** `not-supported` and `malformed-request`: errors that a lost message cannot cause. */
 const REJECTION_CODES: ReadonlySet<unknown> = new Set([10, 12]);
 
 export function hasResultCode(reply: SendEvent): boolean {
-  return RESULT_CODES.has(bodyField(reply, "code"));
+  return STATE_ERROR_CODES.has(bodyField(reply, "code"));
 }
 
 export function hasRejectionCode(reply: SendEvent): boolean {
@@ -63,8 +61,8 @@ export function mayFailOnCorrectNode(run: Run, failure: Operation): boolean {
 }
 
 /**
- * Whether the failure is expected: the error code is in `RESULT_CODES`, or a node was down because the test
- * had killed it.
+ * Whether the failure is expected: the error code is in `STATE_ERROR_CODES`, or a node was down because the
+ * test had killed it.
  */
 function isExpectedFailure(run: Run, failure: Operation): boolean {
   const { reply } = exchangeOf(run, failure.index);

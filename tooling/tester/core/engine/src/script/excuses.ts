@@ -3,14 +3,7 @@
  * only read to a partitioned node. We must not report "no read ever succeeded" for that run, because a shrunk
  * script has to pass once the bug is fixed.
  */
-import { isVector, Keyword, type Operation } from "@gossip-glomers/trace";
-
-/** Errors that a correct store can return without any fault, such as for a read of an unwritten key. */
-const RESULTS: ReadonlySet<string> = new Set([
-  "key-does-not-exist",
-  "key-already-exists",
-  "precondition-failed",
-]);
+import { isVector, Keyword, type Operation, STATE_ERROR_NAMES } from "@gossip-glomers/trace";
 
 /** Errors that no injected fault can excuse. */
 const REJECTIONS: ReadonlySet<string> = new Set(["not-supported", "malformed-request"]);
@@ -20,5 +13,5 @@ export function isExcusedInScript({ error }: Operation, hasFaults: boolean): boo
   const name = isVector(error) ? error[0] : error;
   // An error without a name is a client exception, caused for example by a malformed reply. Never excuse it.
   if (!(name instanceof Keyword)) return false;
-  return RESULTS.has(name.name) || (hasFaults && !REJECTIONS.has(name.name));
+  return STATE_ERROR_NAMES.has(name.name) || (hasFaults && !REJECTIONS.has(name.name));
 }

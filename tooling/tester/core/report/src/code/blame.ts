@@ -6,6 +6,7 @@ import {
   findUnmatchedReplies,
   type Run,
   type RunCode,
+  STATE_ERROR_CODES,
 } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
 import { type Failure, findExecutions, findWrongStep } from "./failure.ts";
@@ -91,9 +92,6 @@ export function correctStallBlame(steps: readonly StoryStep[], code: RunCode | n
   );
 }
 
-/** The errors that describe a key's value: `key-does-not-exist`, `key-already-exists` and `precondition-failed`. */
-const VALUE_ERROR_CODES: readonly unknown[] = [20, 21, 22];
-
 /**
  * Whether a reply had a wrong value, or an error that misstates a key's value. False for other errors, and for
  * late, malformed or unmatched replies.
@@ -104,7 +102,7 @@ export function isAboutValue(failure: Failure, run: Run): boolean {
     return false;
   if (findUnmatchedReplies(run).some(({ reply }) => reply.id === wrong.message)) return false;
   const reply = run.messages.get(wrong.message ?? -1);
-  if (failure.subject.key !== undefined && VALUE_ERROR_CODES.includes(reply && bodyField(reply, "code")))
+  if (failure.subject.key !== undefined && STATE_ERROR_CODES.has(reply && bodyField(reply, "code")))
     return true;
   return wrong.operation === undefined || run.operationEvents.get(wrong.operation)?.op.type === "ok";
 }

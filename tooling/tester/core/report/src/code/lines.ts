@@ -1,5 +1,6 @@
 /** Classifies the lines of an execution. */
 import {
+  ENVELOPE_FIELDS,
   type ExecutedLine,
   type Execution,
   involvesClient,
@@ -169,8 +170,6 @@ export function callsServer({ messages }: ExecutedLine, run: Run): boolean {
     return message !== undefined && !involvesClient(message) && !Journal.of(run).isReply(message);
   });
 }
-
-const ENVELOPE_FIELDS = ["type", "msg_id", "in_reply_to"];
 
 /** Whether a message is a reply that carries no data. */
 export function isAcknowledgement(id: number, run: Run): boolean {

@@ -1,6 +1,7 @@
 /** Follows a value through a run: which messages carried it, and when each node received it. */
 import type { ValueRoutes } from "@gossip-glomers/diagnostics";
 import {
+  ENVELOPE_FIELDS,
   type ExactJson,
   type ExactRecord,
   involvesClient,
@@ -18,9 +19,6 @@ export interface FollowedValue {
   /** When each node received the value. Known only for broadcast and set workloads. */
   readonly receivedAt: ReadonlyMap<string, Nanoseconds>;
 }
-
-/** The fields of a body that belong to the protocol, and never contain a client's value. */
-const PROTOCOL_FIELDS: ReadonlySet<string> = new Set(["type", "msg_id", "in_reply_to"]);
 
 /**
  * Returns null for an empty query.
@@ -79,7 +77,7 @@ function containsPair(json: ExactJson, key: string, value: string): boolean {
 
 function listPayload(record: ExactRecord): readonly (readonly [name: string, value: ExactJson])[] {
   return Object.keys(record)
-    .filter((name) => !PROTOCOL_FIELDS.has(name))
+    .filter((name) => !ENVELOPE_FIELDS.includes(name))
     .map((name) => [name, record[name] ?? null]);
 }
 

@@ -1,4 +1,4 @@
-import type { Nanoseconds, NodeFault } from "@gossip-glomers/trace";
+import { MUTING_FAULTS, type Nanoseconds, type NodeFault } from "@gossip-glomers/trace";
 import type { Clock } from "../clock/clock.ts";
 import { seconds } from "../vocabulary.ts";
 import type { HostEvents } from "./host.ts";
@@ -8,9 +8,6 @@ const MAX_REPORTS_PER_KIND = 5;
 
 /** How long late replies are tolerated after a pause. It equals the clients' timeout (MAELSTROM.md 7.1). */
 const GRACE_PERIOD_NS: Nanoseconds = seconds(5);
-
-/** The faults after which Maelstrom stops reading a node's stdout (MAELSTROM.md 4.2). */
-const MUTING_FAULTS = ["not-json", "malformed-message", "unknown-address", "late-reply"];
 
 /**
  * Reports a node's first few faults of each kind, and only counts the rest. Otherwise a node that prints a

@@ -13,6 +13,7 @@
 import { getOrAdd } from "../collections/get-or-add.ts";
 import { isExactList, isExactRecord, printExactJson } from "../exact-json.ts";
 import type { SendEvent } from "../trace/events.ts";
+import { ENVELOPE_FIELDS } from "./fingerprints.ts";
 import { typeOf } from "./run.ts";
 
 /** Evidence for whether a field of one message type is a correlation id. */
@@ -30,8 +31,6 @@ interface Match {
 
 /** A request may be retransmitted before its reply comes. This many earlier copies are remembered. */
 const MAX_EARLIER_COPIES = 10;
-
-const ENVELOPE_FIELDS: ReadonlySet<string> = new Set(["type", "msg_id", "in_reply_to"]);
 
 /** A single id may match by chance. */
 const MIN_DISTINCT_IDS = 2;
@@ -99,7 +98,7 @@ function listPossibleIds({ body }: SendEvent): readonly (readonly [field: string
   if (!isExactRecord(body)) return [];
   const ids: [string, string][] = [];
   for (const [field, value] of Object.entries(body)) {
-    if (ENVELOPE_FIELDS.has(field) || value === undefined) continue;
+    if (ENVELOPE_FIELDS.includes(field) || value === undefined) continue;
     const isPayload = isExactRecord(value) || (isExactList(value) && value.length > MAX_ID_TUPLE_LENGTH);
     if (isPayload) continue;
     const json = printExactJson(value);

@@ -10,3 +10,16 @@ export function isValidErrorCode(code: unknown): boolean {
   if (typeof code !== "number" && typeof code !== "bigint") return false;
   return code < 0 || code > MAX_RESERVED_CODE || errorDefinition(Number(code)).name !== "unknown";
 }
+
+/**
+ * The errors that report the state of a key. They are ordinary results of a read or a cas, so a correct store
+ * returns them without any fault.
+ */
+export const STATE_ERROR_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
+
+/** The names of `STATE_ERROR_CODES`, as a history records them. */
+export const STATE_ERROR_NAMES: ReadonlySet<unknown> = new Set([
+  "key-does-not-exist",
+  "key-already-exists",
+  "precondition-failed",
+]);

@@ -236,6 +236,14 @@ export type NodeFault =
   | ConcurrencyFault
   | { readonly fault: "repeated"; readonly of: string; readonly count: number };
 
+/** The faults after which Maelstrom stops reading a node's stdout (MAELSTROM.md 4.2). */
+export const MUTING_FAULTS: readonly NodeFault["fault"][] = [
+  "not-json",
+  "malformed-message",
+  "unknown-address",
+  "late-reply",
+];
+
 /**
  * Why Maelstrom rejected a line, for when its log omits the line itself:
  *

@@ -7,7 +7,7 @@
  */
 import { type FinalPhaseRules, printCanonically, readErrorName } from "@gossip-glomers/checkers";
 import type { OpSpec } from "@gossip-glomers/simulator/workloads";
-import type { Operation } from "@gossip-glomers/trace";
+import { type Operation, STATE_ERROR_NAMES } from "@gossip-glomers/trace";
 import { type Ask, createStage, type FinalOptions, type FinalPhase, mapNodes } from "../final-phase.ts";
 import { findDeclaredError, readCall, readCalls } from "./calls.ts";
 import type { Messages } from "./definition.ts";
@@ -19,15 +19,6 @@ import {
   generateOperation,
 } from "./requests.ts";
 
-/**
- * These errors show that the store works. They count as answers even if the workload does not declare them.
- */
-const RESULTS: ReadonlySet<unknown> = new Set([
-  "key-does-not-exist",
-  "key-already-exists",
-  "precondition-failed",
-]);
-
 export function createFinalPhase(definition: ClientDefinition): FinalPhase {
   const { messages, final } = definition;
   const rules: FinalPhaseRules = {
@@ -36,7 +27,9 @@ export function createFinalPhase(definition: ClientDefinition): FinalPhase {
     isRegularFailure(completion) {
       // Do not retry after an unknown outcome, because repeating an update is unsafe. A correct update may
       // also time out, for example while waiting for a lock.
-      if (completion.type === "info" || RESULTS.has(readErrorName(completion))) return true;
+      if (completion.type === "info") return true;
+      // These errors show that the store works, so they count even if the workload does not declare them.
+      if (STATE_ERROR_NAMES.has(readErrorName(completion))) return true;
       const message = messages.get(completion.f);
       return message !== undefined && findDeclaredError(message, completion) !== undefined;
     },

@@ -6,6 +6,7 @@ import {
   type Nanoseconds,
   type Operation,
   type Run,
+  STATE_ERROR_NAMES,
   senderOf,
 } from "@gossip-glomers/trace";
 import { bisector, max } from "d3-array";
@@ -156,14 +157,7 @@ function buildOperationTracks(run: Run, laneByName: ReadonlyMap<string, number>)
   return tracks.sort((a, b) => a.from - b.from);
 }
 
-/** Errors that a healthy node returns in normal operation. */
-const EXPECTED_ERRORS: ReadonlySet<string> = new Set([
-  "key-does-not-exist",
-  "key-already-exists",
-  "precondition-failed",
-]);
-
 function isExpectedError({ type, error }: Operation): boolean {
   const code = isVector(error) ? error[0] : undefined;
-  return type === "fail" && code instanceof Keyword && EXPECTED_ERRORS.has(code.name);
+  return type === "fail" && code instanceof Keyword && STATE_ERROR_NAMES.has(code.name);
 }

@@ -1,6 +1,7 @@
 /** Tells how an execution is linked to a failure: by the failing reply, by a cited message, or by the value. */
 import {
   bodyField,
+  ENVELOPE_FIELDS,
   getOrAdd,
   isClient,
   isExactRecord,
@@ -10,8 +11,6 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import type { Access, Draft, DraftLine, RunRecords } from "../drafts.ts";
-
-const ENVELOPE_FIELDS = ["type", "msg_id", "in_reply_to"];
 
 export class Relevance {
   /** The value that a read lacks, as it is printed. */
