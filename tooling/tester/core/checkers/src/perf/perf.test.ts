@@ -12,8 +12,8 @@ test("latencies are those of completed operations, in the order of their invocat
     ]),
   );
   expect(latencies(run)).toStrictEqual([
-    { f: "write", type: "ok", invokedAt: 0, latency: 5 },
-    { f: "read", type: "info", invokedAt: 10, latency: 5 },
+    { type: "ok", latency: 5 },
+    { type: "info", latency: 5 },
   ]);
   expect(okLatenciesMs(run)).toStrictEqual([5e-6]);
 });

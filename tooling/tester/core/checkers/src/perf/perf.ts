@@ -4,9 +4,7 @@ import type { Verdict } from "../verdict.ts";
 
 /** One completed client operation. */
 export interface Latency {
-  readonly f: string;
   readonly type: Operation["type"];
-  readonly invokedAt: Nanoseconds;
   readonly latency: Nanoseconds;
 }
 
@@ -26,8 +24,7 @@ export function latencies(run: Run): readonly Latency[] {
   const result: Latency[] = [];
   for (const { invocation, completion } of pairCalls(run.history)) {
     if (completion === null) continue;
-    const { f, time: invokedAt } = invocation;
-    result.push({ f, type: completion.type, invokedAt, latency: completion.time - invokedAt });
+    result.push({ type: completion.type, latency: completion.time - invocation.time });
   }
   return result;
 }

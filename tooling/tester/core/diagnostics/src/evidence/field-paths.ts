@@ -38,8 +38,6 @@ const FIELD_NAME = -3;
 
 /** A node in the tree of a message type's paths. Compare paths by reference. */
 export interface FieldPath {
-  /** Unique within one `FieldPaths`, counting from 0. */
-  readonly index: number;
   /** The message type. */
   readonly type: string;
   readonly children: Map<Segment, FieldPath>;
@@ -80,7 +78,6 @@ export class FieldPaths {
   readonly #rootByType = new Map<string, FieldPath>();
   readonly #isKeyed: boolean;
   readonly #findRequest: (reply: SendEvent) => SendEvent | undefined;
-  #pathCount = 0;
 
   constructor({ isKeyed = false, findRequest = () => undefined }: FieldPathOptions = {}) {
     this.#isKeyed = isKeyed;
@@ -228,7 +225,7 @@ export class FieldPaths {
   }
 
   #createPath(type: string): FieldPath {
-    return { index: this.#pathCount++, type, children: new Map() };
+    return { type, children: new Map() };
   }
 }
 

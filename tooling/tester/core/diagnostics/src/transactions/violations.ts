@@ -63,10 +63,8 @@ function explainRead(context: TransactionContext, violation: ReadViolation): Fin
       return explainWitness(context, { kind, reader, step, writer, value: write.value });
     }
     case "future-read":
-    case "internal": {
-      const conflicting = violation.kind === "internal" ? violation.earlier : violation.write;
-      return explainWitness(context, { kind: "internal", reader, step, conflictingStep: conflicting.step });
-    }
+    case "internal":
+      return explainWitness(context, { kind: "internal", reader, step });
     case "duplicate-elements": {
       const { value } = violation.write.step;
       return explainWitness(context, { kind: "duplicate-element", reader, step, value });

@@ -52,7 +52,6 @@ interface IntermediateRead extends WrongStep {
 /** The read contradicts an earlier step of its transaction, or returned what a later step writes. */
 interface InternalInconsistency extends WrongStep {
   readonly kind: "internal";
-  readonly conflictingStep: MicroOperation;
 }
 
 /** The list that was read has `value` more than once. */

@@ -3,7 +3,7 @@
  */
 import { type Datum, isVector } from "@gossip-glomers/trace";
 import type { Identity } from "../../../datum/identity.ts";
-import { isWrite, listFutureReads, type MicroOperation, type Transaction } from "../../transaction.ts";
+import { isWrite, listFutureReads, type Transaction } from "../../transaction.ts";
 import { type Anomalies, type AnomalyCase, addCases, ELLIPSIS, readCase } from "../witness.ts";
 import { isPrefix } from "./key-history.ts";
 
@@ -13,8 +13,6 @@ interface Expectation {
   readonly elements: Datum[] | null;
   /** Whether `elements` is the whole list. Before the first read, only the appended suffix is known. */
   readonly isWholeList: boolean;
-  /** The latest step on the key. */
-  readonly step: MicroOperation;
 }
 
 /** Adds at most one case of each kind for each committed transaction. */
@@ -33,19 +31,19 @@ function findInconsistentRead(reader: Transaction): readonly AnomalyCase[] {
     if (isWrite(step)) {
       const elements = expectation?.elements ?? [];
       elements.push(step.value);
-      expectations.set(step.keyIdentity, { elements, isWholeList: expectation?.isWholeList ?? false, step });
+      expectations.set(step.keyIdentity, { elements, isWholeList: expectation?.isWholeList ?? false });
       continue;
     }
     if (expectation !== undefined && expectation.elements !== null) {
-      const { elements, isWholeList, step: conflictingStep } = expectation;
+      const { elements, isWholeList } = expectation;
       const isExpected = isWholeList ? equals(step.value, elements) : endsWith(step.value, elements);
       if (!isExpected) {
         const expected = isWholeList ? elements : [ELLIPSIS, ...elements];
-        return [readCase({ kind: "internal", reader, step, conflictingStep }, { expected })];
+        return [readCase({ kind: "internal", reader, step }, { expected })];
       }
     }
     const elements = isVector(step.value) ? [...step.value] : null;
-    expectations.set(step.keyIdentity, { elements, isWholeList: true, step });
+    expectations.set(step.keyIdentity, { elements, isWholeList: true });
   }
   return [];
 }
@@ -64,5 +62,5 @@ function findFutureRead(reader: Transaction): readonly AnomalyCase[] {
   const [first] = listFutureReads(reader.steps).toSorted((a, b) => a.writePosition - b.writePosition);
   if (first === undefined) return [];
   const { read: step, write } = first;
-  return [readCase({ kind: "internal", reader, step, conflictingStep: write }, { element: write.value })];
+  return [readCase({ kind: "internal", reader, step }, { element: write.value })];
 }

@@ -44,9 +44,7 @@ function findInconsistentRead(reader: Transaction): readonly AnomalyCase[] {
     // unknown.
     if (previous.value === null || previous.value === false) continue;
     if (isSameDatum(previous.value, step.value)) continue;
-    return [
-      readCase({ kind: "internal", reader, step, conflictingStep: previous }, { expected: previous.value }),
-    ];
+    return [readCase({ kind: "internal", reader, step }, { expected: previous.value })];
   }
   return [];
 }
