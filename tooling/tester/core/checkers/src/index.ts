@@ -3,11 +3,7 @@
  * uses to read their analyses.
  */
 export type { CycleName, ElleAnomalyName, LogAnomalyName } from "./anomaly-names.ts";
-export {
-  type AvailabilityAnalysis,
-  checkAvailability,
-  type RequiredAvailability,
-} from "./availability/availability.ts";
+export { type AvailabilityAnalysis, checkAvailability } from "./availability/availability.ts";
 export { type CounterAnalysis, checkCounter } from "./counter/counter.ts";
 export type { BoundedRead, JudgedRead } from "./counter/reads.ts";
 export { isPossibleSum } from "./counter/sums.ts";
@@ -43,11 +39,7 @@ export { searchLinearization } from "./linearizability/strategy.ts";
 export { comparableKafkaResult, comparableLinKvResult } from "./maelstrom/comparable-results.ts";
 export { checkKafka, type KafkaAnalysis } from "./maelstrom/kafka.ts";
 export type { MaelstromFailure, MaelstromFailureKind } from "./maelstrom/kafka-failures.ts";
-export {
-  checkLinearizableByKey,
-  type LinearizabilityAnalysis,
-  type LinKvOptions,
-} from "./maelstrom/lin-kv.ts";
+export { checkLinearizableByKey, type LinearizabilityAnalysis } from "./maelstrom/lin-kv.ts";
 export { checkUniqueIds } from "./maelstrom/unique-ids.ts";
 export type { ViolatedInvariant } from "./model/check-invariant.ts";
 export type { KeyResult } from "./model/check-model.ts";
@@ -56,13 +48,10 @@ export type { Counterexample } from "./model/counterexample.ts";
 export type { DeadEnd } from "./model/dead-end.ts";
 export { type DescribedCall, type DescribedOutcome, printCall } from "./model/describe-call.ts";
 export type {
-  AnyOperation,
   InvariantViolation,
   Malformed,
   Model,
   ModelOperation,
-  OperationFacts,
-  RecordedOperation,
   Specification,
   Transition,
 } from "./model/model.ts";
@@ -71,7 +60,7 @@ export { findRegisterDeadEnd, findRegisterWitness } from "./model/register-model
 export { freezeDeeply, isMutationError, printCanonically, toJson } from "./model/values.ts";
 export { findWitnessAmongWrites } from "./model/witness-among-writes.ts";
 export { countServerBytes } from "./net/server-bytes.ts";
-export { CLIENT_TIMEOUT_NS, findStallEffects, mayBeDueToStall } from "./node-faults/busy-machine.ts";
+export { findStallEffects, mayBeDueToStall } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";
 export { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "./node-faults/late-reply.ts";
 export { hasMalformedReply, RACE_REPORT_START } from "./node-faults/mistakes.ts";
@@ -95,7 +84,6 @@ export {
   type QueueAnalysis,
   type UnexpectedElement,
 } from "./queue/delivery.ts";
-export type { AnyAnalysis, WorkloadAnalysis } from "./results/analysis.ts";
 export {
   type Checker,
   type JudgeOptions,
@@ -108,14 +96,13 @@ export {
 export type { CheckOptions } from "./run/check-options.ts";
 export { readErrorName } from "./run/error-name.ts";
 export { MalformedOperationError } from "./run/malformed-operation.ts";
-export type { SearchMonitor, SearchProgress } from "./search-budget.ts";
+export type { SearchMonitor } from "./search-budget.ts";
 export type { UnexpectedValue } from "./set-full/convergence.ts";
 export { checkSetFull, type SetAnalysis } from "./set-full/set-full.ts";
 export {
   type ElementOutcome,
   type ElementTimeline,
   parseElements,
-  type SetHistory,
   type SetRead,
 } from "./set-full/timeline.ts";
 export { checkStats, type StatsAnalysis, type Tally } from "./stats/stats.ts";
@@ -132,23 +119,14 @@ export {
   requireProofOfLoop,
   type Storm,
 } from "./storm/storm.ts";
-export {
-  checkListAppend,
-  checkRwRegister,
-  type TransactionAnalysis,
-  type TransactionOptions,
-  type TransactionVerdict,
-  type UncheckableAnalysis,
-} from "./transactions/check.ts";
+export { checkListAppend, checkRwRegister, type TransactionAnalysis } from "./transactions/check.ts";
 export type { UndecidedModel, ViolatedModel } from "./transactions/decide.ts";
 export { compareKinds } from "./transactions/elle/agreement.ts";
 export type { ElleAnalysis } from "./transactions/elle/analysis.ts";
-export { REALTIME, RW, WR, WW } from "./transactions/elle/graph/relation.ts";
+export { REALTIME, RW, WR } from "./transactions/elle/graph/relation.ts";
 export type { UncheckableReason } from "./transactions/elle/uncheckable.ts";
 export type {
-  Anomalies,
   CycleEdge,
-  DataEdge,
   MissedWrite,
   Witness,
   WitnessGroup,
@@ -179,4 +157,4 @@ export {
 } from "./transactions/transaction.ts";
 export { anomalyName, type ViolationName } from "./transactions/violation-result.ts";
 export type { UniqueIdsAnalysis } from "./unique-ids/unique-ids.ts";
-export { type BothVerdicts, mergeValidity, type Validity, type Verdict } from "./verdict.ts";
+export { mergeValidity, type Validity, type Verdict } from "./verdict.ts";

@@ -17,7 +17,7 @@ export { involvesFault } from "./finding/blame.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding/finding.ts";
 export type { FindingKind } from "./finding/kinds.ts";
 export type { FaultRow, Linearization, OperationRow, Symptom } from "./finding/model-evidence.ts";
-export { renderFinding, renderStory } from "./finding/render-finding.ts";
+export { renderFinding } from "./finding/render-finding.ts";
 export {
   addStepSource,
   findLabelledMessage,
@@ -84,17 +84,8 @@ export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-m
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
 export { removeColours, truncate } from "./wording/excerpts.ts";
 export type { HeadlinePhrase } from "./wording/headline.ts";
-export type { HistoryValue, Renderer } from "./wording/params.ts";
 export { nameAnomaly } from "./wording/phenomena.ts";
-export {
-  historyValue,
-  isAdvice,
-  type Params,
-  type Phrase,
-  type PhraseId,
-  type PhraseOf,
-  phrase,
-} from "./wording/phrase.ts";
+export { historyValue, isAdvice, type Params, type Phrase, type PhraseId, phrase } from "./wording/phrase.ts";
 export type { FaultName } from "./wording/phrases/experiments.ts";
 export { isFaultName } from "./wording/phrases/experiments.ts";
 export { type Overrides, type RenderOptions, render } from "./wording/render.ts";

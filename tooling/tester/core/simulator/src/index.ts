@@ -16,16 +16,11 @@ export {
   type ServerModule,
 } from "./host/in-process/in-process-host.ts";
 export { GLOBAL_KINDS } from "./host/in-process/node-apis.ts";
-export { type SimulatedGlobals, simulatedGlobals } from "./host/in-process/simulated-globals.ts";
+export { simulatedGlobals } from "./host/in-process/simulated-globals.ts";
 export { simulatedModules } from "./host/in-process/simulated-modules.ts";
 export { parseOutputLine } from "./host/node-output.ts";
 export { type BaselineSend, listBaselineSends } from "./network/baseline.ts";
-export type {
-  Delays,
-  Envelope,
-  MessageScheduler,
-  OutgoingMessage,
-} from "./network/message.ts";
+export type { Delays, Envelope, MessageScheduler } from "./network/message.ts";
 export {
   createPin,
   PIN_REACH_NS,
@@ -36,12 +31,7 @@ export {
 export { SimulatedNetwork } from "./network/simulated-network.ts";
 export { Jitter } from "./random/jitter.ts";
 export { SetupError } from "./run/cluster.ts";
-export type {
-  Observer,
-  Progress,
-  SimulationConfig,
-  SimulationResult,
-} from "./run/config.ts";
+export type { Observer, Progress, SimulationConfig } from "./run/config.ts";
 export type { FatalMistake } from "./run/early-end.ts";
 export { runSimulation } from "./run/run-simulation.ts";
 export type { Script, ScriptedFault, ScriptedOperation } from "./run/script.ts";

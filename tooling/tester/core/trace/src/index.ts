@@ -22,7 +22,6 @@ export { EdnSyntaxError, readEdn } from "./edn/read.ts";
 export {
   type ExactJson,
   type ExactRecord,
-  exactInteger,
   isExactList,
   isExactRecord,
   isJson,
@@ -54,7 +53,6 @@ export { type Call, completeOpenCalls, followCalls, isMarkedFinal, pairCalls } f
 export { isValidErrorCode, STATE_ERROR_CODES, STATE_ERROR_NAMES } from "./model/error-code.ts";
 export {
   type Disturbance,
-  type Fate,
   findDisturbance,
   findFate,
   listFaultsOnMessage,
@@ -99,7 +97,6 @@ export {
   isLinkFaultList,
   type LinkFault,
   NEMESIS_OPERATIONS,
-  type NemesisAct,
   wasAttempted,
 } from "./model/nemesis.ts";
 export {
@@ -203,7 +200,6 @@ export type {
   NodeFaultEvent,
   NodeLoad,
   OperationEvent,
-  PreemptionEvent,
   SendEvent,
   SourceLocation,
   ThrownException,
