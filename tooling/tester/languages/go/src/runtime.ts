@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { InvalidValue, type Subject, shellQuote } from "@gossip-glomers/engine";
+import { findCacheFolder } from "@gossip-glomers/host/build/build-cache";
 import { isCommandLine } from "@gossip-glomers/host/build/command-line";
-import { locateBuildCache } from "@gossip-glomers/host/build/executable-cache";
 import { createInvalidOptionError } from "@gossip-glomers/host/build/invalid-option";
 import { joinWords, toOperand } from "@gossip-glomers/host/build/launch";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
@@ -64,7 +64,7 @@ async function build(
 
 async function buildProcess({ subject, path, signal }: LocatedModule, directory: string): Promise<Subject> {
   const key = createHash("sha256").update(path).digest("hex").slice(0, 12);
-  const executable = join(locateBuildCache(process.env), key);
+  const executable = join(findCacheFolder("programs"), key);
   const built = await buildNativeProgram(path, executable, signal).catch((error: unknown) => {
     if (!(error instanceof InvalidValue)) throw error;
     throw createInvalidOptionError("--module", subject.file, error.message);

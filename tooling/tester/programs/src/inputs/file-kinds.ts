@@ -9,6 +9,7 @@ export const SETTINGS =
 
 export const MANIFESTS = /(\.mod|\.toml|\.gradle|\.kts|proj|\/pom\.xml|\/CMakeLists\.txt|\/package\.json)$/;
 export const PACKAGE_MANIFESTS = /^(go\.mod|Cargo\.toml|package\.json)$/;
+export const JAVASCRIPT = /\.[cm]?[jt]s$/;
 export const NOTES = /(\.md|\.log|~)$/;
 export const OUTPUT_FOLDERS = /(^|\/)(target|dist|dist-newstyle|_?build|out|obj|bin|zig-out)(\/|$)/;
 export const TOOL_FOLDERS =

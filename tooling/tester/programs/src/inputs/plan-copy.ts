@@ -11,7 +11,7 @@ import { getOrAdd } from "@gossip-glomers/trace";
 import { listAncestors, statIfPresent } from "@gossip-glomers/trace/file-system";
 import { VENDORED } from "../files/large-project.ts";
 import { DiskCache } from "./disk-cache.ts";
-import { KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
+import { JAVASCRIPT, KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
 import { listInputs } from "./list-inputs.ts";
 import type { Mentions } from "./mentions.ts";
 import { type InputScope, isInProject } from "./scope.ts";
@@ -35,8 +35,6 @@ export const FULL_COPY: CopyLimits = { maxEntries: 5_000, maxBytes: 500 * 2 ** 2
 
 /** For a run that gets no second attempt with a larger copy. Each run of a sweep pays for it. */
 export const PROJECT_COPY: CopyLimits = { maxEntries: 2_000, maxBytes: 100 * 2 ** 20 };
-
-const JAVASCRIPT = /\.[cm]?[jt]s$/;
 
 /** All paths are absolute. */
 export interface CopyRequest {

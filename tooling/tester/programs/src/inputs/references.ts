@@ -4,7 +4,7 @@ import { findRepository, isWithin } from "@gossip-glomers/host/files/project-fil
 import { listConfigFiles } from "@gossip-glomers/javascript/compile/tsconfig";
 import { listAncestors, statIfPresent } from "@gossip-glomers/trace/file-system";
 import type { DiskCache } from "./disk-cache.ts";
-import { NOTES, PACKAGE_MANIFESTS, SETTINGS, TOOL_FOLDERS } from "./file-kinds.ts";
+import { JAVASCRIPT, NOTES, PACKAGE_MANIFESTS, SETTINGS, TOOL_FOLDERS } from "./file-kinds.ts";
 import { findModuleFiles, resolveAliases } from "./javascript-imports.ts";
 import { type InputScope, isInProject } from "./scope.ts";
 
@@ -16,8 +16,6 @@ export interface Reference {
   readonly kind: "named" | "project" | "version" | "tsconfig";
   readonly path: string;
 }
-
-const JAVASCRIPT = /\.[cm]?[jt]s$/;
 
 export function* findReferences(file: string, scope: InputScope, disk: DiskCache): Iterable<Reference> {
   const { directory, root, subject } = scope;

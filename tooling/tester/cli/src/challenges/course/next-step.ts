@@ -3,6 +3,7 @@ import { dirname, join, relative } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { gradeRun, type Metrics, PARTS, type Part } from "@gossip-glomers/challenges";
 import { shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
+import { toOperand } from "@gossip-glomers/host/build/launch";
 import { findRepository } from "@gossip-glomers/host/files/project-files";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
 import { listTemplateFiles } from "@gossip-glomers/programs/find/discovery/template";
@@ -44,12 +45,7 @@ export function formatCommandIn(folder: string, words: readonly string[], contex
 }
 
 export function formatCd(folder: string): string {
-  return `cd ${shellQuote(toFolderOperand(folder))}`;
-}
-
-/** Prefixes `./`, so that a leading hyphen is not parsed as an option. */
-function toFolderOperand(folder: string): string {
-  return folder.startsWith("-") ? `./${folder}` : folder;
+  return `cd ${shellQuote(toOperand(folder))}`;
 }
 
 function formatCommand(cliName: string, words: readonly string[]): string {
@@ -86,7 +82,7 @@ export function listCreateWords(
   { directory }: Surroundings,
 ): readonly string[] {
   const templateWords = template === "library" ? ["--library"] : ["--lang", template];
-  const operand = toFolderOperand(relative(directory, folder) || ".");
+  const operand = toOperand(relative(directory, folder) || ".");
   return ["new", operand, ...templateWords, "-w", getWorkload(part), "--empty"];
 }
 

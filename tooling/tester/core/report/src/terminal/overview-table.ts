@@ -2,7 +2,7 @@
  * Renders the results of this project's solutions with one line for each part. The columns have fixed widths, so that
  * a line can be printed as soon as its part ends.
  */
-import { formatMetric, type Metrics, PARTS, type Part } from "@gossip-glomers/challenges";
+import { formatMetric, limitsLatency, type Metrics, PARTS, type Part } from "@gossip-glomers/challenges";
 import { wrapText } from "./text.ts";
 
 const GAP = "   ";
@@ -12,6 +12,7 @@ const TIME_WIDTH = "100.0 s".length;
 const MESSAGES_HEADING = "Messages per operation";
 const LATENCY_HEADING = "Max latency";
 
+/** Latency is shown only for parts that limit it. Under partitions, it would mostly measure their duration. */
 export function renderOverviewHeading(parts: readonly Part[]): string {
   const figures = parts.some(limitsLatency) ? [MESSAGES_HEADING, LATENCY_HEADING] : [MESSAGES_HEADING];
   return renderOverviewLine(" ", { id: "Part", what: "Task" }, "Took", figures.join(GAP));
@@ -50,11 +51,4 @@ export function renderOverviewLegend(parts: readonly Part[], columns: number): s
     sentences.push("+f marks our own variant of a part, with faults.");
   sentences.push("--verbose shows the limits that each part must meet.");
   return wrapText(sentences.join(" "), columns).join("\n");
-}
-
-/**
- * Latency is shown only for parts that limit it. Under partitions, it would mostly measure their duration.
- */
-function limitsLatency({ limit }: Part): boolean {
-  return limit?.some(({ measure }) => measure === "max latency") === true;
 }

@@ -12,9 +12,12 @@ import { writeAtomically } from "@gossip-glomers/trace/file-system";
 /** Enough for about 50 builds. */
 const DEFAULT_CAPACITY_BYTES = 256 * 2 ** 20;
 
+/** `programs` contains the built executables. */
+type CacheName = "go" | "packages" | "programs" | "python" | "rust" | "typescript";
+
 /** Returns a folder beside Maelstrom's in the user's cache, such as `~/.cache/glomers/go`. */
-export function findCacheFolder(name: "go" | "packages" | "python" | "rust" | "typescript"): string {
-  const maelstromFolder = cacheFolder({ env: process.env, platform: process.platform, home: homeFolder() });
+export function findCacheFolder(name: CacheName, env: NodeJS.ProcessEnv = process.env): string {
+  const maelstromFolder = cacheFolder({ env, platform: process.platform, home: homeFolder() });
   return join(dirname(maelstromFolder), name);
 }
 

@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
-import { locateBuildCache } from "@gossip-glomers/host/build/executable-cache";
+import { findCacheFolder } from "@gossip-glomers/host/build/build-cache";
 import { isWithin, listProjectFiles } from "@gossip-glomers/host/files/project-files";
 import { createSourceTree, readSource, type SourceTree } from "@gossip-glomers/host/files/source-tree";
 import { listTrackedPaths } from "@gossip-glomers/host/files/tracked-files";
@@ -116,7 +116,7 @@ function readContents(
 
 export function findCandidates(tree: SourceTree, env: NodeJS.ProcessEnv = process.env): readonly Candidate[] {
   return [
-    ...findGoPrograms(tree, locateBuildCache(env)),
+    ...findGoPrograms(tree, findCacheFolder("programs", env)),
     ...findCargoPrograms(tree),
     ...findScripts(tree),
     ...findJavaPrograms(tree),
