@@ -4,7 +4,6 @@ export {
   type Cause,
   type Conditions,
   getFirstConditions,
-  type Interference,
   type Signs,
 } from "./attempts/attempt.ts";
 export { lagsBehind, PACE_RECOVERY_SECONDS } from "./attempts/lag.ts";
@@ -39,7 +38,7 @@ export {
   PROBLEMS_BY_STATUS,
   withLoad,
 } from "./evidence.ts";
-export { EXTRA_TEST_LATENCY_MS, isAdvisory } from "./extra-tests.ts";
+export { isAdvisory } from "./extra-tests.ts";
 export {
   type Baseline,
   describeMeasure,
@@ -50,7 +49,6 @@ export {
   type LookUpMetrics,
   noOtherMetrics,
 } from "./grade.ts";
-export { hasAnsweredRequest } from "./judge-extra-test.ts";
 export { listLimitWitness } from "./limit-witness.ts";
 export { IdleTrafficMeter, LatencyMeter, predictMessagesPerOp } from "./live-figures.ts";
 export {
@@ -73,5 +71,5 @@ export {
   planRuns,
   type RunName,
 } from "./plan.ts";
-export { findRequirementViolation, type LabelledViolation } from "./requirement-violation.ts";
-export { COURSE_ENDING, getTask, type Task } from "./tasks.ts";
+export { findRequirementViolation } from "./requirement-violation.ts";
+export { COURSE_ENDING, getTask } from "./tasks.ts";

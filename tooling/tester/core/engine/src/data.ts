@@ -56,7 +56,6 @@ export { exampleNames, workloadNames } from "./workloads/names.ts";
 export {
   createUnnamedFileError,
   findWorkload,
-  isMaelstromWorkload,
   isTransactional,
   isWorkloadFile,
   parseWorkloadReference,

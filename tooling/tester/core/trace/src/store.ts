@@ -10,7 +10,7 @@ export { disk, findRuns, readGzippedTrace, readInChunks, setPipeContent } from "
 export { isRunLinkOrMissing, makeFolder } from "./run-store/file-writing.ts";
 export type { StoredRun } from "./run-store/read-run.ts";
 export { adviseOnSystemError } from "./run-store/store-error.ts";
-export { createRunStore, type RunDescription, type RunStore } from "./run-store/write-run.ts";
+export { createRunStore, type RunStore } from "./run-store/write-run.ts";
 
 /** A function of `read-run.ts` or `files.ts`, bound to the disk. */
 type OnDisk<Result> = (path: string) => Result;
