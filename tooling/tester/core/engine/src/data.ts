@@ -1,6 +1,6 @@
 /**
- * The part of the engine that cannot start a run: options, workloads, challenges, and the data of finished
- * runs. Commands that run nothing import this entry point, and start faster.
+ * The part of the engine that cannot start a run: options, workloads, and the data of finished runs.
+ * Commands that run nothing import this entry point, and start faster.
  */
 
 export { adviseOnImport } from "@gossip-glomers/diagnostics";
