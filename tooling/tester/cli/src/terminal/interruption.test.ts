@@ -64,11 +64,11 @@ describe("an interruption", () => {
     expect(errors[0]).toMatch(/^glomers crashed: Error: boom\n +at /);
     expect(interruption.cause).toEqual({
       code: exitCode.crashed,
-      reason: "cut short by a crash of the workbench: Error: boom",
+      reason: "cut short by a crash of glomers: Error: boom",
     });
   });
 
-  it("by a StoreError is not reported as a crash of the workbench", () => {
+  it("by a StoreError is not reported as a crash of glomers", () => {
     const { signals, ended, errors, interruption } = setUp();
     const full = new StoreError("trace.jsonl", "ENOSPC", "make room");
     for (const error of [full, full]) signals.emit("uncaughtException", error);

@@ -150,7 +150,7 @@ export class Interruption {
     if (this.#cause !== null) return;
     const reason = isStoreError
       ? `cut short, as ${error.message}`
-      : `cut short by a crash of the workbench: ${String(error)}`;
+      : `cut short by a crash of glomers: ${String(error)}`;
     this.interrupt({ code: exitCode.crashed, reason });
   }
 }
