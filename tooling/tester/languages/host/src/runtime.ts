@@ -11,9 +11,10 @@
  *    node that gets its time, randomness and I/O from the simulator. `process/` implements one for languages
  *    that run as real processes.
  *
- * Register the first in `programs/src/detect-language.ts`, and the second in `runner/src/load-program.ts`.
- * Nothing in `host` changes. If the language reads files at run time, the CLI's `scripts/copy-assets.ts` must
- * copy them. Rust's two entry files are short examples.
+ * Register the first in `programs/src/detect-language.ts`, whose error message also names the languages, and
+ * the second in `runner/src/load-program.ts`. Both packages then depend on yours, and nothing in `host` changes.
+ * In the CLI, `scripts/copy-assets.ts` copies any files that the language reads at run time, and `src/doctor`
+ * checks its toolchain. Rust's two entry files are short examples.
  *
  * A program must get the same verdict on both clocks. So if it needs something that virtual time lacks, call
  * `reportUnsupported` or `abortUnsupported` of the `SimulatedSystem`, and the run moves to real time.
