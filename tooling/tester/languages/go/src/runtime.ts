@@ -13,7 +13,7 @@ import type { BuildOptions, Confirmation, LocatedModule, Runtime } from "@gossip
 import { readHead, statIfPresent } from "@gossip-glomers/trace/file-system";
 import { buildNativeProgram } from "./build/native-build.ts";
 import { findGoPackage, isGoProgram } from "./build/target.ts";
-import type { LoadableGoProgram } from "./program.ts";
+import type { GoProgram } from "./program.ts";
 
 /** After this long without output, a person at the terminal may think that the command hangs. */
 const SLOW_BUILD_MS = 5_000;
@@ -22,7 +22,7 @@ const SLOW_BUILD_MS = 5_000;
 const HEADER_BYTES = 32_768;
 const BUILD_ID = /Go build ID: |Go\0\0[\w-]{20}\//;
 
-export const GO: Runtime<LoadableGoProgram> = {
+export const GO: Runtime<GoProgram> = {
   compilation: "slow",
   keepsWorker: true,
   isPackage: true,
@@ -46,10 +46,7 @@ export const GO: Runtime<LoadableGoProgram> = {
   chooseSourceLines: () => "always",
 };
 
-async function build(
-  { subject, path, signal }: LocatedModule,
-  options: BuildOptions,
-): Promise<LoadableGoProgram> {
+async function build({ subject, path, signal }: LocatedModule, options: BuildOptions): Promise<GoProgram> {
   const timer = setTimeout(() => {
     if (process.stderr.isTTY)
       options.notify("still building; the first build also compiles Go's standard library");
@@ -77,7 +74,7 @@ async function buildProcess({ subject, path, signal }: LocatedModule, directory:
 
 async function planConfirmation(
   located: LocatedModule,
-  _: LoadableGoProgram,
+  _: GoProgram,
   directory: string,
 ): Promise<Confirmation> {
   const subject = await buildProcess(located, directory);

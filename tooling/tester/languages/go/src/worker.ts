@@ -1,10 +1,10 @@
 /** Loads a built Go program into a worker thread. */
 import { asProcesses, type LoadedProgram } from "@gossip-glomers/host/loaded-program";
-import type { LoadableGoProgram } from "./program.ts";
+import type { GoProgram } from "./program.ts";
 import { loadGoProgram } from "./run/go-instance.ts";
 import { checkRacesAndLocks } from "./run/hooks-host.ts";
 
-export type Program = LoadableGoProgram;
+export type Program = GoProgram;
 
 const MAX_SEARCHED_FRAMES = 50;
 const MAX_PRINTED_FRAMES = 10;

@@ -9,7 +9,8 @@ import { traceLine } from "@gossip-glomers/trace";
 import { beforeAll, describe, expect, test } from "vitest";
 import { buildGoProgram } from "../src/build/build.ts";
 import { createInstrumenter } from "../src/instrumenter.ts";
-import { type GoProgram, loadGoProgram } from "../src/run/go-instance.ts";
+import type { GoProgram } from "../src/program.ts";
+import { loadGoProgram } from "../src/run/go-instance.ts";
 import { checkRacesAndLocks } from "../src/run/hooks-host.ts";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "./toolchains/go.ts";
 

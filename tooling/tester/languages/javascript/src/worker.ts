@@ -2,18 +2,16 @@
  * Loads a built JavaScript program or server module into a worker thread. If an earlier program modified
  * Node's built-in modules in this thread, those changes may remain.
  */
-import type { CreateEnvironment } from "@gossip-glomers/engine";
 import { locateBundledScript } from "@gossip-glomers/host/bundled-script";
-import { asProcesses, type CreateNodes, type LoadedProgram } from "@gossip-glomers/host/loaded-program";
+import { asProcesses, type LoadedProgram } from "@gossip-glomers/host/loaded-program";
 import type { CreateProcess } from "@gossip-glomers/host/simulation/simulated-process";
 import { loadJavaScript } from "./run/javascript-process.ts";
 import type { JavaScriptProgram } from "./run/program.ts";
 import { ThreadedProcess } from "./run/threaded-process.ts";
 import { removeDataDirectories } from "./server/data-directories.ts";
-import { describeServerStack, loadServer } from "./server/load-server.ts";
+import { loadServer } from "./server/load-server.ts";
 import type { ServerProgram } from "./server/program.ts";
 import { REAL_FILES } from "./server/real-files.ts";
-import { watchRealIo } from "./server/real-io.ts";
 
 export type Program = JavaScriptProgram | ServerProgram;
 
@@ -22,7 +20,8 @@ export type Program = JavaScriptProgram | ServerProgram;
  * @throws {InvalidValue} if a server's module throws, or lacks an export
  */
 export function loadProgram(program: Program, dataDirectory?: string): Promise<LoadedProgram> {
-  return program.language === "server" ? loadServerModule(program, dataDirectory) : loadProcesses(program);
+  if (program.language === "javascript") return loadProcesses(program);
+  return loadServer(program, dataDirectory).finally(removeDataDirectories);
 }
 
 async function loadProcesses(program: JavaScriptProgram): Promise<LoadedProgram> {
@@ -39,25 +38,4 @@ async function loadProcesses(program: JavaScriptProgram): Promise<LoadedProgram>
     prepareRecording: async (_options, recorder) => asProcesses(await prepareRecording(recorder), view),
     describeStack,
   };
-}
-
-async function loadServerModule(program: ServerProgram, dataDirectory?: string): Promise<LoadedProgram> {
-  const loading = loadServer(program, dataDirectory);
-  const { createEnvironment, prepareRecording } = await loading.finally(removeDataDirectories);
-  return {
-    prepareRun: (_options, omitsSourceLines = false) =>
-      withoutFiles((onStep) => createEnvironment(onStep, omitsSourceLines)),
-    prepareRecording: async (_options, recorder) => withoutFiles(await prepareRecording(recorder)),
-    describeStack: () => describeServerStack(program),
-    watchRealIo: (onFound) => watchRealIo(program, onFound),
-    cleanUpRun: removeDataDirectories,
-  };
-}
-
-function withoutFiles(createEnvironment: (onStep: (node: string) => void) => CreateEnvironment): CreateNodes {
-  return (onStep) => ({
-    environment: createEnvironment(onStep),
-    listFiles: () => [],
-    getIoReach: () => "none",
-  });
 }

@@ -3,13 +3,13 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
+import type { LoadedProgram } from "@gossip-glomers/host/loaded-program";
 import { ForkServer } from "@gossip-glomers/host/process/fork-server";
-import { asSimulatedProcesses } from "@gossip-glomers/host/simulation/environment";
 import { readReports } from "@gossip-glomers/host/testing/outcomes";
 import { useTempDirectories } from "@gossip-glomers/host/testing/temp-directories";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { buildPythonProgram } from "../src/build/build.ts";
-import { type LoadedPython, loadPython } from "../src/run/load-python.ts";
+import { loadProgram } from "../src/worker.ts";
 import { listPythons } from "./toolchains/python.ts";
 
 const createDirectory = useTempDirectories();
@@ -32,12 +32,12 @@ for line in sys.stdin:
     print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
 `;
 
-function run(loaded: LoadedPython): Promise<RunOutcome> {
+function run(loaded: LoadedProgram): Promise<RunOutcome> {
   return runAndJudge({
     options: OPTIONS,
     seed: 1,
     again: "",
-    environment: asSimulatedProcesses(loaded.prepareRun(0)),
+    environment: loaded.prepareRun(OPTIONS)(() => {}).environment,
   });
 }
 
@@ -51,9 +51,9 @@ describe.each(listPythons())("a new version, with Python $version", { timeout: 6
       execFileSync(python.executable, ["-m", "venv", "--without-pip", join(directory, name)]);
     createEnvironment("venv");
     const fork = vi.spyOn(ForkServer.prototype, "fork");
-    let loaded: LoadedPython | undefined;
+    let loaded: LoadedProgram | undefined;
     onTestFinished(() => {
-      loaded?.close();
+      loaded?.close?.();
       fork.mockRestore();
     });
     const build = () => buildPythonProgram(join(directory, "node.py"), [], { directory });
@@ -63,7 +63,7 @@ describe.each(listPythons())("a new version, with Python $version", { timeout: 6
         writeFileSync(join(directory, name), text);
       }
       const program = await build();
-      loaded = loaded === undefined ? loadPython(program) : loaded.replace(program);
+      loaded = loaded?.replace?.(program) ?? loadProgram(program);
       const outcome = await run(loaded);
       return { events: outcome.events, reports: readReports(outcome), server: fork.mock.contexts.at(-1) };
     }
@@ -77,8 +77,8 @@ describe.each(listPythons())("a new version, with Python $version", { timeout: 6
     expect(second.reports).toMatchObject({ names: "2", computed: "3" });
     expect(second.server).toBe(first.server);
 
-    const fresh = loadPython(await build());
-    onTestFinished(fresh.close);
+    const fresh = loadProgram(await build());
+    onTestFinished(() => fresh.close?.());
     expect((await run(fresh)).events).toEqual(second.events);
     await expect(save({ "names.py": "def (" })).rejects.toThrow("names.py:1:5: SyntaxError");
     expect((await save({ "names.py": "MARK = 1" })).reports.names).toBe("1");

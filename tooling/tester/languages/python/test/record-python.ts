@@ -4,10 +4,9 @@ import { join } from "node:path";
 import { verifyFindings } from "@gossip-glomers/diagnostics/testing/proofs";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import type { Recorder } from "@gossip-glomers/host/record/recorder";
-import { asSimulatedProcesses } from "@gossip-glomers/host/simulation/environment";
-import { expect, onTestFinished } from "vitest";
+import { assert, expect, onTestFinished } from "vitest";
 import type { PythonProgram } from "../src/program.ts";
-import { loadPython } from "../src/run/load-python.ts";
+import { loadProgram } from "../src/worker.ts";
 
 export function readFixture(name: string): string {
   return readFileSync(join(import.meta.dirname, "fixtures", name), "utf8");
@@ -22,13 +21,17 @@ export function locate(text: string, name: string): string {
 
 /** Loads a program for the current test. The returned function runs it and verifies every finding. */
 export function loadJudged(program: PythonProgram) {
-  const loaded = loadPython(program);
-  onTestFinished(loaded.close);
+  const loaded = loadProgram(program);
+  onTestFinished(() => loaded.close?.());
   return async (flags: string | readonly string[], seed = 1, recorder?: Recorder) => {
     const args = typeof flags === "string" ? flags.split(" ") : flags;
     const workload = args[0] === "-w" ? [] : ["-w", "unique-ids"];
     const options = parseTestArguments([...workload, "--module", program.root, ...args]);
-    const environment = asSimulatedProcesses(loaded.prepareRun(options.preemptMs ?? 0, recorder));
+    const createNodes = recorder
+      ? await loaded.prepareRecording?.(options, recorder)
+      : loaded.prepareRun(options);
+    assert(createNodes, "the program cannot be recorded");
+    const { environment } = createNodes(() => {});
     const outcome = await runAndJudge({ options, seed, environment, ...(recorder && { trace: recorder }) });
     if (outcome.kind === "crashed") throw new Error(outcome.reason);
     expect(verifyFindings(outcome.judged.findings, outcome.events, () => []).problems).toEqual([]);

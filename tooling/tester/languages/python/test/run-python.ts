@@ -3,12 +3,11 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { readSource } from "@gossip-glomers/host/files/read-sources";
-import { asSimulatedProcesses } from "@gossip-glomers/host/simulation/environment";
 import { useTempDirectories } from "@gossip-glomers/host/testing/temp-directories";
 import type { SourceFile } from "@gossip-glomers/trace";
 import { describe, onTestFinished, test } from "vitest";
 import type { PythonProgram } from "../src/program.ts";
-import { loadPython } from "../src/run/load-python.ts";
+import { loadProgram } from "../src/worker.ts";
 import { listPythons, type TestedPython } from "./toolchains/python.ts";
 
 const SERVING = readFileSync(join(import.meta.dirname, "fixtures/serving.py"), "utf8");
@@ -64,11 +63,11 @@ function usePrograms({ executable: interpreter, version }: TestedPython): Create
 
 /** Loads the program until the current test ends. */
 export function load(program: PythonProgram): Run {
-  const loaded = loadPython(program);
-  onTestFinished(loaded.close);
+  const loaded = loadProgram(program);
+  onTestFinished(() => loaded.close?.());
   return (flags = [], seed = 1) => {
     const options = parseTestArguments([...TEST, "--module", program.root, ...flags]);
-    const environment = asSimulatedProcesses(loaded.prepareRun(options.preemptMs ?? 0));
+    const { environment } = loaded.prepareRun(options)(() => {});
     return runAndJudge({ options, seed, again: "", environment });
   };
 }

@@ -7,14 +7,13 @@ import { copyFolder } from "@gossip-glomers/config/stray-files";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { readSource } from "@gossip-glomers/host/files/read-sources";
 import type { Recorder } from "@gossip-glomers/host/record/recorder";
-import { asSimulatedProcesses } from "@gossip-glomers/host/simulation/environment";
 import { hasToolchain } from "@gossip-glomers/host/testing/has-toolchain";
-import { onTestFinished } from "vitest";
+import { assert, onTestFinished } from "vitest";
 import { hasHooks } from "../src/build/examine-executable.ts";
 import { compileShim, prepareHooks } from "../src/build/prepare-shim.ts";
 import { findToolchain } from "../src/build/toolchain.ts";
 import type { RustProgram } from "../src/program.ts";
-import { loadRust } from "../src/run/load-rust.ts";
+import { loadProgram } from "../src/worker.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
 
@@ -81,12 +80,16 @@ function describeFixture(executable: string, root: string, shim: string): RustPr
 
 /** Loads the program, with a fork server of its own, until the current test ends. */
 export function load(program: RustProgram, ...args: string[]): Run {
-  const loaded = loadRust({ ...program, args });
-  onTestFinished(loaded.close);
-  return (flags = "", seed = 1, recorder) => {
+  const loaded = loadProgram({ ...program, args });
+  onTestFinished(() => loaded.close?.());
+  return async (flags = "", seed = 1, recorder) => {
     const words = `${TEST} ${flags}`.trim().split(" ");
     const options = parseTestArguments([...words, "--module", program.root]);
-    const environment = asSimulatedProcesses(loaded.prepareRun(options.preemptMs ?? 0, true, recorder));
+    const createNodes = recorder
+      ? await loaded.prepareRecording?.(options, recorder)
+      : loaded.prepareRun(options, true);
+    assert(createNodes, "the program cannot be recorded");
+    const { environment } = createNodes(() => {});
     return runAndJudge({ options, seed, again: "", environment, ...(recorder && { trace: recorder }) });
   };
 }

@@ -1,5 +1,5 @@
 import { createInstrumenter } from "../instrumenter.ts";
-import type { LoadableGoProgram } from "../program.ts";
+import type { GoProgram } from "../program.ts";
 import { buildGoProgram } from "./build.ts";
 
 /**
@@ -19,7 +19,7 @@ export async function buildInstrumented(
   args: readonly string[],
   { directory, notify }: { readonly directory: string; readonly notify: (text: string) => void },
   signal?: AbortSignal,
-): Promise<LoadableGoProgram> {
+): Promise<GoProgram> {
   const { notices, ...program } = await buildGoProgram(
     path,
     args,
@@ -28,5 +28,5 @@ export async function buildInstrumented(
     signal,
   );
   for (const notice of notices) notify(notice);
-  return { ...program, language: "go", stuckAdvice: POLLING_ADVICE };
+  return { ...program, stuckAdvice: POLLING_ADVICE };
 }

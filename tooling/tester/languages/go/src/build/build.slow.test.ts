@@ -6,7 +6,8 @@ import { useTempDirectories } from "@gossip-glomers/host/testing/temp-directorie
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "../../test/toolchains/go.ts";
 import { createInstrumenter } from "../instrumenter.ts";
-import { type GoProgram, loadGoProgram } from "../run/go-instance.ts";
+import type { GoProgram } from "../program.ts";
+import { loadGoProgram } from "../run/go-instance.ts";
 import { buildGoProgram, type Instrumenter } from "./build.ts";
 
 type Files = Readonly<Record<string, string>>;

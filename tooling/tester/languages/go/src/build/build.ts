@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { BuildCache, findCacheFolder } from "@gossip-glomers/host/build/build-cache";
 import { readSource } from "@gossip-glomers/host/files/read-sources";
-import type { GoProgram } from "../run/go-instance.ts";
+import type { GoProgram } from "../program.ts";
 import { compileWasm, type WasmModule } from "../run/webassembly.ts";
 import { createGoFailure, explainBuildFailure, requireGoFiles, requireMainPackage } from "./build-failure.ts";
 import { listBuildNotices, listReleaseNotices } from "./build-notices.ts";
@@ -83,7 +83,7 @@ export function buildGoProgram(
     );
     const notices = await listBuildNotices(project, packages, directory ?? folder);
     notices.push(...listReleaseNotices(project.toolchain, losses, binary));
-    return { module, args, ownFiles, sources, notices };
+    return { language: "go", module, args, ownFiles, sources, notices };
   }
   return withProject(path, build, signal);
 }

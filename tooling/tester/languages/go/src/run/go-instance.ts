@@ -15,7 +15,8 @@ import type {
   SimulatedSystem,
 } from "@gossip-glomers/host/simulation/simulated-process";
 import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
-import { NS_PER_MS, NS_PER_SECOND, type SourceFile } from "@gossip-glomers/trace";
+import { NS_PER_MS, NS_PER_SECOND } from "@gossip-glomers/trace";
+import type { GoProgram } from "../program.ts";
 import { writeCommandLine } from "./command-line.ts";
 import { GoMemory, wordAt } from "./go-memory.ts";
 import { FIRST_INSTRUMENTATION_CALL, HOST_CALLS, HOST_EVENTS } from "./host-calls.ts";
@@ -31,7 +32,7 @@ import {
 } from "./source-lines.ts";
 import { StdinQueue } from "./stdin-queue.ts";
 import { type StackFrame, SymbolTable } from "./symbol-table.ts";
-import { type GoExports, type GoImports, instantiateGo, isTrap, type WasmModule } from "./webassembly.ts";
+import { type GoExports, type GoImports, instantiateGo, isTrap } from "./webassembly.ts";
 
 /** The monotonic clock's initial reading. Go treats 0 as a broken clock. */
 const UPTIME_AT_START_NS = NS_PER_SECOND;
@@ -44,20 +45,6 @@ const BIN_ADVICE = "Build the program with go build, and run it with --bin.";
 const DEADLOCK_CALLBACK_ID = 0;
 
 const ENVIRONMENT = { GLOMERS_DATA_DIR: DATA_DIRECTORY, HOME: DATA_DIRECTORY, PWD: DATA_DIRECTORY };
-
-/** A built program. It survives `structuredClone`. */
-export interface GoProgram {
-  readonly module: WasmModule;
-  /** The arguments after the program's name. */
-  readonly args: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
-  /** Maps the compiler's name for each user file to its path within the program's folder. */
-  readonly ownFiles: ReadonlyMap<string, string>;
-  /**
-   * Source files, keyed by path within the program's folder. Each `file` is relative to the user's directory.
-   */
-  readonly sources: ReadonlyMap<string, SourceFile>;
-}
 
 /** Host-side callbacks that support the instrumentation code inside the Go program. */
 export interface Instrumentation {

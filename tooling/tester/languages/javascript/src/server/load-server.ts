@@ -11,7 +11,7 @@ import type { Script } from "node:vm";
 import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { NeedsIsolation } from "@gossip-glomers/host/load-errors";
-import type { Recorder } from "@gossip-glomers/host/record/recorder";
+import type { LoadedProgram, Nodes } from "@gossip-glomers/host/loaded-program";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   type NodeGuard,
@@ -28,7 +28,7 @@ import type { CompiledModule } from "../run/program.ts";
 import { SourceLocator } from "../run/source-locator.ts";
 import { collectComputedImports } from "./computed-imports.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
-import { noteNodeStart, selectDataDirectory } from "./data-directories.ts";
+import { noteNodeStart, removeDataDirectories, selectDataDirectory } from "./data-directories.ts";
 import { createErrorLocator } from "./error-locator.ts";
 import { createLoadError } from "./load-error.ts";
 import { mapStacks } from "./map-stacks.ts";
@@ -36,19 +36,13 @@ import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.t
 import { findOwnLibrary } from "./own-library.ts";
 import { importPackages } from "./packages.ts";
 import type { ServerProgram } from "./program.ts";
-import { ignoreRealIoDuring } from "./real-io.ts";
+import { ignoreRealIoDuring, watchRealIo } from "./real-io.ts";
 import { createSenderLocator } from "./sender-locator.ts";
 
 const MAX_PRINTED_FRAMES = 10;
 
 /** Is called whenever a node is about to run. */
 type OnStep = (node: string) => void;
-
-export interface LoadedServer {
-  createEnvironment(onStep: OnStep, omitsSourceLines: boolean): CreateEnvironment;
-  /** Instruments the modules on demand, so that other runs have no recording overhead. */
-  prepareRecording(recorder: Recorder): Promise<(onStep: OnStep) => CreateEnvironment>;
-}
 
 /** The exports are wrapped in an object, so that an export named `then` does not make them a thenable. */
 type Evaluate = (
@@ -64,7 +58,7 @@ type Evaluate = (
  * @throws {InvalidValue} if the module throws, exports no server or rejects its arguments
  * @throws {NeedsIsolation} if only the second evaluation throws
  */
-export async function loadServer(built: ServerProgram, dataDirectory?: string): Promise<LoadedServer> {
+export async function loadServer(built: ServerProgram, dataDirectory?: string): Promise<LoadedProgram> {
   Object.assign(process.env, built.env);
   const selectDirectory = chooseDirectorySelector(built);
   if (dataDirectory !== undefined) process.env.GLOMERS_DATA_DIR = dataDirectory;
@@ -93,47 +87,61 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
   const locateError = createErrorLocator(program.root);
   const { hasRealFiles } = program;
 
-  return {
-    createEnvironment: (onStep, omitsSourceLines) =>
-      inVirtualTime(
-        { nodeClass, instantiate: (running) => instantiate(running, evaluate) },
-        {
-          guard: observeSteps(selectDirectory, ({ name }) => onStep(name)),
-          locateError,
-          hasRealFiles,
-          ...(!omitsSourceLines && { createLocator }),
-        },
-      ),
+  function createEnvironment(onStep: OnStep, omitsSourceLines = false): CreateEnvironment {
+    return inVirtualTime(
+      { nodeClass, instantiate: (running) => instantiate(running, evaluate) },
+      {
+        guard: observeSteps(selectDirectory, ({ name }) => onStep(name)),
+        locateError,
+        hasRealFiles,
+        ...(!omitsSourceLines && { createLocator }),
+      },
+    );
+  }
 
-    async prepareRecording(recorder) {
+  return {
+    prepareRun: (_options, omitsSourceLines) => (onStep) =>
+      withoutFiles(createEnvironment(onStep, omitsSourceLines)),
+
+    // Instrument the modules on demand, so that other runs have no recording overhead.
+    async prepareRecording(_options, recorder) {
       const { instrumentProgram } = await import("../record/instrument-program.ts");
       const evaluateInstrumented = compileModules(await instrumentProgram(program.modules), packages);
       const locator = new SourceLocator(program.modules);
-      return (onStep) => (environmentOptions) => {
-        const processes = new Map<RunningNode, ScriptRecorder>();
-        const module: ServerModule = {
-          nodeClass,
-          instantiate(running) {
-            const system = { node: running.name, now: () => environment.clock.now() };
-            const process = recorder.addProcess(system, (log) => new ScriptRecorder(log, locator));
-            processes.set(running, process);
-            const hooks = createHooks(() => process);
-            const server = instantiate(running, evaluateInstrumented, hooks);
-            if (server instanceof Promise) return server.then((loaded) => recordInput(loaded, process));
-            return recordInput(server, process);
-          },
-        };
-        const guard = observeSteps(selectDirectory, (running) => {
-          onStep(running.name);
-          processes.get(running)?.beginTurn();
+      return (onStep) =>
+        withoutFiles((environmentOptions) => {
+          const processes = new Map<RunningNode, ScriptRecorder>();
+          const module: ServerModule = {
+            nodeClass,
+            instantiate(running) {
+              const system = { node: running.name, now: () => environment.clock.now() };
+              const process = recorder.addProcess(system, (log) => new ScriptRecorder(log, locator));
+              processes.set(running, process);
+              const hooks = createHooks(() => process);
+              const server = instantiate(running, evaluateInstrumented, hooks);
+              if (server instanceof Promise) return server.then((loaded) => recordInput(loaded, process));
+              return recordInput(server, process);
+            },
+          };
+          const guard = observeSteps(selectDirectory, (running) => {
+            onStep(running.name);
+            processes.get(running)?.beginTurn();
+          });
+          const environment = inVirtualTime(module, { guard, createLocator, locateError, hasRealFiles })(
+            environmentOptions,
+          );
+          return environment;
         });
-        const environment = inVirtualTime(module, { guard, createLocator, locateError, hasRealFiles })(
-          environmentOptions,
-        );
-        return environment;
-      };
     },
+
+    describeStack: () => new SourceLocator(built.modules).formatFrames().slice(0, MAX_PRINTED_FRAMES),
+    watchRealIo: (onFound) => watchRealIo(built, onFound),
+    cleanUpRun: removeDataDirectories,
   };
+}
+
+function withoutFiles(environment: CreateEnvironment): Nodes {
+  return { environment, listFiles: () => [], getIoReach: () => "none" };
 }
 
 /**
@@ -177,11 +185,6 @@ async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typ
   if (file === null) return undefined;
   const library: { readonly Node: typeof Node } = await import(pathToFileURL(file).href);
   return library.Node;
-}
-
-/** Formats the program's frames on the current stack, innermost first. */
-export function describeServerStack({ modules }: ServerProgram): readonly string[] {
-  return new SourceLocator(modules).formatFrames().slice(0, MAX_PRINTED_FRAMES);
 }
 
 function compileModules(modules: readonly CompiledModule[], packages: Packages): Evaluate {

@@ -1,4 +1,4 @@
-//! The variables that `run/load-rust.ts` sets for the shim.
+//! The variables that `worker.ts` sets for the shim.
 
 use std::env;
 

@@ -1,4 +1,4 @@
-"""The program to run, as `run/load-python.ts` describes it in the last argument of `start.py serve`."""
+"""The program to run, as `worker.ts` describes it in the last argument of `start.py serve`."""
 
 from __future__ import annotations
 
