@@ -15,13 +15,11 @@ import { type ChosenProgram, chooseProgram, NO_FLAGS } from "@gossip-glomers/pro
 import { Folder } from "@gossip-glomers/programs/find/folder";
 import { isInOurSolution } from "@gossip-glomers/programs/find/our-solutions";
 import { addToRecord, locateRecord, type RememberedProgram } from "@gossip-glomers/programs/find/remembered";
+import type { Place } from "@gossip-glomers/programs/place";
 import { findModulePath } from "@gossip-glomers/programs/resolve-subject";
 import { getGoal, getWorkload } from "@gossip-glomers/runner/parts/part-options";
 import { formatSubject } from "../../program/describe-program.ts";
-import type { Context } from "../../terminal/context.ts";
 import { isInWorkspace } from "./solutions.ts";
-
-type Place = Pick<Context, "directory" | "env">;
 
 interface Naming {
   readonly program: Pick<ChosenProgram, "entry">;
