@@ -39,11 +39,11 @@ const commandLine: Options = {
   ...bin({
     bin: "src/bin.ts",
     "simulation-worker": `${RUNNER}/start-simulation-worker.ts`,
-    "process-thread": `${JAVASCRIPT}/process/start-process-thread.js`,
+    "process-thread": `${JAVASCRIPT}/run/process-thread.js`,
     "watchdog-thread": `${RUNNER}/watchdog/watchdog-thread.ts`,
     launcher: `${JAVASCRIPT}/process/launcher.js`,
     "register-typescript": `${JAVASCRIPT}/process/register-typescript.js`,
-    "typescript-hooks": `${JAVASCRIPT}/process/typescript-hooks.js`,
+    "typescript-hooks": `${JAVASCRIPT}/process/import-hooks.js`,
     "simulate/simulate": "src/simulate/simulate.ts",
     "workload/workload": "src/workload/workload.ts",
   }),

@@ -24,13 +24,11 @@ import {
   WorkloadError,
 } from "@gossip-glomers/engine/data";
 import { readWorkerLimits } from "@gossip-glomers/host/worker/limits";
+import { searchSpecifier } from "@gossip-glomers/javascript/build/node-resolver";
 import { findProgramFolder } from "@gossip-glomers/javascript/build/program-folder";
-import {
-  compileTypeScript,
-  followCompilerMap,
-  isTypeScript,
-  searchSpecifier,
-} from "@gossip-glomers/javascript/typescript";
+import { isTypeScript } from "@gossip-glomers/javascript/compile/file-kinds";
+import { followCompilerMap } from "@gossip-glomers/javascript/compile/source-map";
+import { compileTypeScript } from "@gossip-glomers/javascript/compile/typescript";
 import { decodeText, InvalidTextError } from "@gossip-glomers/trace";
 import { isRegularFile } from "@gossip-glomers/trace/file-system";
 import { transform } from "sucrase";

@@ -1,7 +1,7 @@
 /** Holds a workload's source files, for mapping errors to lines. */
 import type { Locate, PartPath, SourceLocation } from "@gossip-glomers/engine/data";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
-import type { MappedCode } from "@gossip-glomers/javascript/typescript";
+import type { MappedCode } from "@gossip-glomers/javascript/compile/source-map";
 import { parseStack } from "@gossip-glomers/trace";
 
 type Origins = NonNullable<MappedCode["origins"]>;

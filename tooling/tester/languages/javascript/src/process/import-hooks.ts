@@ -1,4 +1,7 @@
-/** Module hooks (Node.js documentation, "Customization Hooks") that load TypeScript as ES modules. */
+/**
+ * Module hooks (Node.js documentation, "Customization Hooks") that load TypeScript as ES modules. This is the
+ * entry point of the hooks thread, so only Node imports its exports.
+ */
 
 import { type InitializeHook, isBuiltin, type LoadHook, type ResolveHook } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";

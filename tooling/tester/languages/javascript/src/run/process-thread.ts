@@ -1,8 +1,9 @@
 /**
- * Runs a process in a separate thread, so that it can block on stdin. Forwards system calls to
- * `threaded-process.ts`.
+ * The entry point of a thread that runs one process, so that the process can block on stdin. Forwards system
+ * calls to `threaded-process.ts`.
  */
 import { setImmediate } from "node:timers";
+import { workerData } from "node:worker_threads";
 import { DiskError, MemoryDisk } from "@gossip-glomers/host/simulation/memory-disk";
 import { ProcessFiles } from "@gossip-glomers/host/simulation/process-files";
 import { RunAborted } from "@gossip-glomers/host/simulation/simulated-process";
@@ -14,7 +15,7 @@ import type { ProcessSystem } from "./process-system.ts";
 import type { Command, SystemCall, ThreadData } from "./threaded-process.ts";
 
 /** Takes turns until the simulator terminates this thread. */
-export async function runProcessThread(data: ThreadData): Promise<void> {
+async function runProcessThread(data: ThreadData): Promise<void> {
   const channel = new LockstepChannel<SystemCall, Command>(data.channel);
   const system = new RemoteSystem(data, channel);
   // Creating the process makes system calls, so it has to wait for the first turn.
@@ -151,3 +152,5 @@ class RemoteSystem implements ProcessSystem {
     return result.value;
   }
 }
+
+await runProcessThread(workerData);

@@ -57,7 +57,7 @@ export class ThreadedProcess implements SimulatedProcess {
   readonly #dueTimers: Command[] = [];
   #isBlocked = false;
 
-  /** @param threadUrl - a module that calls `runProcessThread` */
+  /** @param threadUrl - the bundled `process-thread.ts` */
   constructor(system: SimulatedSystem, program: JavaScriptProgram, threadUrl: URL) {
     const [ownEnd, channel] = createChannelEnds();
     const { node, random } = system;
