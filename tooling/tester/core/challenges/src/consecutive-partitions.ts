@@ -7,11 +7,11 @@
  * fault.
  */
 import { checkNodeFaults, findLateRequest } from "@gossip-glomers/checkers";
-import type { RunResult } from "@gossip-glomers/engine/data";
+import type { UnexplainedResult } from "@gossip-glomers/engine/data";
 import { type ClientRequest, clientRequests, listFaults, type Run } from "@gossip-glomers/trace";
 import { lookup } from "./metrics.ts";
 
-export function isOnlyLateAcrossPartitions({ run, results }: RunResult): boolean {
+export function isOnlyLateAcrossPartitions({ run, results }: UnexplainedResult): boolean {
   const timedOut = clientRequests(run).filter(
     ({ hasTimedOut, isInterrupted }) => hasTimedOut || isInterrupted,
   );

@@ -22,13 +22,13 @@ function forwardEverything(node: Node): void {
   });
 }
 
-test("a stopped run has ended in a storm whether or not a finding reports it", async () => {
+test("a stopped run has ended in a storm unless it was suspended", async () => {
   const options = parseTestArguments("-w broadcast --module any --node-count 3 --time-limit 2".split(" "));
   const environment = inVirtualTime(forwardEverything);
   const outcome = await runAndJudge({ options, seed: 1, environment, limitsStorms: true });
   if (outcome.kind === "crashed") throw new Error(outcome.reason);
   const { judged } = outcome;
   expect(judged.findings[0]?.kind).toBe("flood");
-  expect(hasEndedInStorm({ ...outcome, judged: { ...judged, findings: [] } })).toBe(true);
+  expect(hasEndedInStorm(outcome)).toBe(true);
   expect(hasEndedInStorm({ ...outcome, judged: { ...judged, wasSuspended: true } })).toBe(false);
 });

@@ -1,14 +1,7 @@
 /** Reduces one run of a challenge to the facts that its verdict rests on. */
-import { hasFlood } from "@gossip-glomers/checkers";
-import type { Finding } from "@gossip-glomers/diagnostics";
-import type { JudgedRun, RunOutcome, TestOptions } from "@gossip-glomers/engine/data";
-import {
-  describeSuspension,
-  getStatus,
-  hasFailed,
-  provesBug,
-  type Status,
-} from "@gossip-glomers/engine/data";
+import { hasFlood, provesBug } from "@gossip-glomers/checkers";
+import type { JudgedRun, TestOptions, UnexplainedOutcome } from "@gossip-glomers/engine/data";
+import { describeSuspension, getStatus, hasFailed, type Status } from "@gossip-glomers/engine/data";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import { isService, type MachineLoad, type TraceEvent } from "@gossip-glomers/trace";
 import type { Interference } from "./attempts/attempt.ts";
@@ -91,7 +84,11 @@ const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: string } = {
  * Adds a real-time run's CPU load to the evidence. Also records whether the load could have caused the
  * problem.
  */
-export function withLoad(evidence: Evidence, outcome: RunOutcome, machineLoad: MachineLoad | null): Evidence {
+export function withLoad(
+  evidence: Evidence,
+  outcome: UnexplainedOutcome,
+  machineLoad: MachineLoad | null,
+): Evidence {
   const { run, status } = evidence;
   if (status === "unknown" && describeSuspension(machineLoad) !== null)
     return { run, status, problem: PROBLEMS_BY_STATUS.unknown, metrics: [], machineLoad };
@@ -103,7 +100,7 @@ export function withLoad(evidence: Evidence, outcome: RunOutcome, machineLoad: M
 export function examineRun(
   part: Part,
   planned: PlannedRun,
-  { outcome, options }: { readonly outcome: RunOutcome; readonly options: TestOptions },
+  { outcome, options }: { readonly outcome: UnexplainedOutcome; readonly options: TestOptions },
 ): Evidence {
   const status = getStatus(outcome);
   const { name: run, kind, budget } = planned;
@@ -137,7 +134,7 @@ export function examineRun(
     ...evidence,
     ...(kind === "official" && { metrics: collectMetrics(part, judged, options.nodes) }),
     hasUsedService: hasDemand(part, "own transactions") && outcome.events.some(isServiceReply),
-    isOnlyRace: findLeadingRace(outcome) !== null,
+    isOnlyRace: status === "invalid" && judged.listAnomalies()[0]?.kind === "data-race",
     hasExcusedDelay: judged.hasExcusedDelay === true,
   };
   if (judged.fatalMistake !== undefined) {
@@ -156,7 +153,10 @@ function isServiceReply(event: TraceEvent): boolean {
   return event.kind === "send" && isService(event.src);
 }
 
-function examineExtraTest(outcome: RunOutcome, options: TestOptions): Pick<Evidence, "problem" | "excuse"> {
+function examineExtraTest(
+  outcome: UnexplainedOutcome,
+  options: TestOptions,
+): Pick<Evidence, "problem" | "excuse"> {
   const verdict = judgeExtraTest(outcome, options);
   if (verdict === "passed") return { problem: null };
   if (verdict !== "failed") return { problem: null, excuse: verdict };
@@ -164,13 +164,13 @@ function examineExtraTest(outcome: RunOutcome, options: TestOptions): Pick<Evide
   return { problem: hasFailed(status) ? PROBLEMS_BY_STATUS[status] : "storm" };
 }
 
-function nameProblem(outcome: RunOutcome): string | null {
+function nameProblem(outcome: UnexplainedOutcome): string | null {
   const status = getStatus(outcome);
   return status === "unknown" && hasEndedInStorm(outcome) ? "storm" : PROBLEMS_BY_STATUS[status];
 }
 
 /** Whether the run was stopped before its verdict, and had a message storm. */
-export function hasEndedInStorm(outcome: RunOutcome): boolean {
+export function hasEndedInStorm(outcome: UnexplainedOutcome): boolean {
   if (outcome.kind === "crashed") return false;
   const { interrupted, wasSuspended, run } = outcome.judged;
   return interrupted !== null && wasSuspended !== true && hasFlood(run);
@@ -192,19 +192,9 @@ function isDerivedMetric(name: MetricName): name is DerivedMetricName {
   return Object.hasOwn(DERIVED_METRIC_UNITS, name);
 }
 
-function isNodesFault(outcome: RunOutcome): boolean {
+function isNodesFault(outcome: UnexplainedOutcome): boolean {
   if (outcome.kind === "crashed") return outcome.isNodesFault === true;
-  const { status, findings, fatalMistake } = outcome.judged;
+  const { status, listAnomalies, fatalMistake } = outcome.judged;
   if (fatalMistake !== undefined || status === "crashed" || hasEndedInStorm(outcome)) return true;
-  return status === "invalid" && findings.some(provesBug);
-}
-
-/**
- * Returns the data race that failed the run. Returns null if the run also has a wrong result, which takes
- * priority.
- */
-export function findLeadingRace(outcome: RunOutcome): Finding | null {
-  if (outcome.kind === "crashed" || outcome.judged.status !== "invalid") return null;
-  const [first] = outcome.judged.findings;
-  return first?.kind === "data-race" ? first : null;
+  return status === "invalid" && listAnomalies().some(provesBug);
 }

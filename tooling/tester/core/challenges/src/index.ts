@@ -33,7 +33,6 @@ export {
   collectMetrics,
   type Evidence,
   examineRun,
-  findLeadingRace,
   hasEndedInStorm,
   PROBLEMS_BY_STATUS,
   withLoad,

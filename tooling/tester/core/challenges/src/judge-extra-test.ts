@@ -2,10 +2,9 @@
  * Decides whether an extra test proves a bug. Validity alone is not enough: a correct node can get an unknown
  * or even invalid result if the run is too short, or its messages are slower than in the official test.
  */
-import { isAskedAgain } from "@gossip-glomers/checkers";
-import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
-import type { RunOutcome, RunResult, TestOptions } from "@gossip-glomers/engine/data";
-import { hasFailed, isNodesFault, isServedOnlyAtEnd, isWrongAnswer } from "@gossip-glomers/engine/data";
+import { isAskedAgain, isWrongAnswer, mayFollowTimeout } from "@gossip-glomers/checkers";
+import type { TestOptions, UnexplainedOutcome, UnexplainedResult } from "@gossip-glomers/engine/data";
+import { hasFailed, isNodesFault, isServedOnlyAtEnd } from "@gossip-glomers/engine/data";
 import {
   bodyField,
   clientRequests,
@@ -33,7 +32,7 @@ type Conditions = Pick<TestOptions, "seqKv" | "slowMs">;
 /** The error codes `not-supported` and `malformed-request`, which a longer run would not cure. */
 const REJECTION_CODES: readonly unknown[] = [10, 12];
 
-export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraTestVerdict {
+export function judgeExtraTest(outcome: UnexplainedOutcome, options: Conditions): ExtraTestVerdict {
   const isStale = options.seqKv === "oldest";
   if (outcome.kind === "crashed") {
     return isStale && pollsSeqKvInSetup(outcome.events) ? "waits for seq-kv" : "failed";
@@ -49,7 +48,7 @@ export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraT
   if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
   if (
     isStale &&
-    !judged.findings.some(isWrongAnswer) &&
+    !judged.listAnomalies().some(isWrongAnswer) &&
     (hasStorm || pollsSeqKv(judged) || pollsSeqKvUntilTimeout(judged) || waitsForSeqKvAtEnd(judged))
   ) {
     return "waits for seq-kv";
@@ -63,30 +62,20 @@ export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraT
  * We add the delay only to force an order of events. The official test has no such delay, so even a correct
  * node may time out. If any request failed, we therefore accept only a wrong result as proof of a bug.
  */
-function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult): boolean {
+function mayFailFromTimeouts({ status, interrupted, run, listAnomalies }: UnexplainedResult): boolean {
   const hasFailedRequest = [...run.operationEvents.values()].some(
     ({ op, request }) => request !== undefined && (op.type === "fail" || op.type === "info"),
   );
   if (!hasFailed(status) || interrupted !== null || !hasFailedRequest) return false;
-  return findings.filter(isReasonForVerdict).every(mayFollowTimeout);
-}
-
-/**
- * Whether a timeout inside a node can explain the finding. After a timeout, the node may exit or hang, and
- * never deliver its messages. But a timeout never excuses a poll that skips a message (`lost-write`).
- */
-function mayFollowTimeout(finding: Finding): boolean {
-  const { question, absence, mayBeDueToLoad } = getTraits(finding);
-  if (finding.kind === "lost-write") return false;
-  return question === "crash" || finding.kind === "repeated-error" || absence !== null || mayBeDueToLoad;
+  return listAnomalies().every(mayFollowTimeout);
 }
 
 /** Whether the run's only problem is that one kind of operation never succeeded. */
-function lacksOnlySuccess({ results, run }: RunResult): boolean {
+function lacksOnlySuccess({ results, run }: UnexplainedResult): boolean {
   return failsOnly("stats", { results, run }) && !rejectsRequests(run);
 }
 
-function failsOnly(checker: string, { results, run }: Pick<RunResult, "results" | "run">): boolean {
+function failsOnly(checker: string, { results, run }: Pick<UnexplainedResult, "results" | "run">): boolean {
   const isInvalid = (name: string): boolean => lookup(results, [name, "valid?"]) === false;
   const isOnlyOne = Object.keys(results).every((name) => isInvalid(name) === (name === checker));
   return isOnlyOne && !run.nodeFaults.some(isNodesFault);
@@ -96,7 +85,7 @@ function failsOnly(checker: string, { results, run }: Pick<RunResult, "results" 
  * Whether the run failed only because an `add` request hung while some node was calling seq-kv. Considers
  * only the `add` requests that the final phase retries.
  */
-function waitsForSeqKvAtEnd(judged: RunResult): boolean {
+function waitsForSeqKvAtEnd(judged: UnexplainedResult): boolean {
   const { history, messages } = judged.run;
   const askedAgain = history.find(isAskedAgain);
   if (askedAgain === undefined || !failsOnly("final-phase", judged)) return false;
@@ -119,7 +108,7 @@ function rejectsRequests({ messages }: Run): boolean {
 }
 
 /** Whether a node asked seq-kv between the end of the main phase and the final reads. */
-function pollsSeqKv({ run }: RunResult): boolean {
+function pollsSeqKv({ run }: UnexplainedResult): boolean {
   const clientOps = run.history.filter(({ process }) => process !== "nemesis");
   const firstFinalIndex = clientOps.findIndex(({ final }) => final === true);
   const quietFrom = clientOps[firstFinalIndex - 1]?.time ?? 0;
@@ -133,7 +122,7 @@ function pollsSeqKv({ run }: RunResult): boolean {
 }
 
 /** Whether a client timed out while its node was still asking seq-kv. The node's reply may then come late. */
-function pollsSeqKvUntilTimeout({ run }: RunResult): boolean {
+function pollsSeqKvUntilTimeout({ run }: UnexplainedResult): boolean {
   const calls = [...run.messages.values()].filter(({ dest }) => dest === "seq-kv");
   return clientRequests(run).some(({ node, at, until, hasTimedOut, isInterrupted }) => {
     // Count only calls in the second half of the wait. Earlier calls may come from a handler that simply

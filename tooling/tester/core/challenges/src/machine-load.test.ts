@@ -1,4 +1,4 @@
-import type { FindingKind } from "@gossip-glomers/diagnostics";
+import type { AnomalyKind } from "@gossip-glomers/checkers";
 import {
   type LoadSample,
   type MachineLoad,
@@ -62,8 +62,8 @@ function createRun(failsAt: number | null) {
 describe("a node that falls silent for good", () => {
   function examineSilence(load: MachineLoad, fromSecond = 15, nodes = ["n1"]) {
     const at = fromSecond * NS_PER_SECOND;
-    const findings = nodes.map((node) => ({ kind: "unresponsive", severity: "error", node, at }) as const);
-    return examineLoad(load, { valid: false, run: createRun(fromSecond), findings });
+    const anomalies = nodes.map((node) => ({ kind: "silence", node, at }) as const);
+    return examineLoad(load, { valid: false, run: createRun(fromSecond), listAnomalies: () => anomalies });
   }
 
   it.each<[what: string, describeSecond: (second: number) => Partial<LoadSample>]>([
@@ -112,10 +112,11 @@ describe("a node that falls silent for good", () => {
     } as const;
     const run = runOfEvents([...createRun(null).events, call]);
     const verdicts = [21, 15].map((second) => {
-      const findings = [
-        { kind: "unresponsive", severity: "error", node: "n1", at: second * NS_PER_SECOND },
-      ] as const;
-      return examineLoad(measure(35), { valid: false, run, findings }).hasFallenSilent === true;
+      const anomalies = [{ kind: "silence", node: "n1", at: second * NS_PER_SECOND }] as const;
+      return (
+        examineLoad(measure(35), { valid: false, run, listAnomalies: () => anomalies }).hasFallenSilent ===
+        true
+      );
     });
     expect(verdicts).toEqual([false, true]);
   });
@@ -126,7 +127,7 @@ describe("our own overload", () => {
     measure(40, (second) => ({ isSaturated: start <= second && second < end }));
 
   /** n1 has not replied since second 15. n0 sends until the run ends at second 40. */
-  function examineOverload(load: MachineLoad, kind: FindingKind, lastSendSecond = 39) {
+  function examineOverload(load: MachineLoad, kind: AnomalyKind, lastSendSecond = 39) {
     const send = (id: number, src: string, second: number) =>
       ({
         kind: "send",
@@ -137,12 +138,12 @@ describe("our own overload", () => {
         body: "x".repeat(2 ** 20 - 2),
       }) as const;
     const run = runOfEvents([...createRun(15).events, send(0, "n1", lastSendSecond), send(1, "n0", 40)]);
-    const findings = [{ kind, severity: "error", node: "n1", at: 15 * NS_PER_SECOND }] as const;
-    return examineLoad(load, { valid: false, run, findings });
+    const anomalies = [{ kind, node: "n1", at: 15 * NS_PER_SECOND }] as const;
+    return examineLoad(load, { valid: false, run, listAnomalies: () => anomalies });
   }
 
-  it.each<FindingKind>(["unresponsive", "no-final-answer", "lost-element"])(
-    "explains the finding %s, and says how much the nodes sent",
+  it.each<AnomalyKind>(["silence", "no-final-answer", "missing-update"])(
+    "explains the anomaly %s, and says how much the nodes sent",
     (kind) => {
       const { overload, hasFallenSilent } = examineOverload(saturatedFrom(15), kind);
       expect(hasFallenSilent).toBeUndefined();
@@ -152,23 +153,26 @@ describe("our own overload", () => {
     },
   );
 
-  it.each<[what: string, load: MachineLoad, kind: FindingKind, lastSendSecond?: number]>([
-    ["a wrong answer", saturatedFrom(15), "duplicate-id"],
-    ["a node that has stopped sending", saturatedFrom(15), "unresponsive", 21],
+  it.each<[what: string, load: MachineLoad, kind: AnomalyKind, lastSendSecond?: number]>([
+    ["a wrong answer", saturatedFrom(15), "wrong-answer"],
+    ["a node that has stopped sending", saturatedFrom(15), "silence", 21],
     ["such a node in the final phase", saturatedFrom(15), "no-final-answer", 21],
-    ["a node that stays silent after we have caught up", saturatedFrom(15, 30), "unresponsive"],
-    ["a failure that came later", saturatedFrom(0, 15), "lost-element"],
-    ["a failure, if it is brief", saturatedFrom(20, 22), "lost-element"],
+    ["a node that stays silent after we have caught up", saturatedFrom(15, 30), "silence"],
+    ["a failure that came later", saturatedFrom(0, 15), "missing-update"],
+    ["a failure, if it is brief", saturatedFrom(20, 22), "missing-update"],
   ])("does not explain %s", (_, load, kind, lastSendSecond) => {
     const { overload, hasFallenSilent = false } = examineOverload(load, kind, lastSendSecond);
-    expect([overload, hasFallenSilent]).toEqual([undefined, kind === "unresponsive"]);
+    expect([overload, hasFallenSilent]).toEqual([undefined, kind === "silence"]);
   });
 });
 
 describe("another failure", () => {
-  function isExcused(kind: FindingKind, failsAt: number | null, load: MachineLoad): boolean {
-    const findings = [{ kind, severity: "error" }] as const;
-    return Boolean(examineLoad(load, { valid: false, run: createRun(failsAt), findings }).excusingWait);
+  function isExcused(kind: AnomalyKind, failsAt: number | null, load: MachineLoad): boolean {
+    const anomalies = [{ kind }] as const;
+    return Boolean(
+      examineLoad(load, { valid: false, run: createRun(failsAt), listAnomalies: () => anomalies })
+        .excusingWait,
+    );
   }
   const busyInMainPhase = measure(30, (second) => (second < 20 ? waiting("n0", 400) : {}));
   const alwaysBusy = measure(30, () => waiting("n0", 400));
@@ -185,11 +189,11 @@ describe("another failure", () => {
   });
 
   it("is not excused by waits that ended before the recovery, if all requests succeeded", () => {
-    expect(isExcused("lost-element", null, busyInMainPhase)).toBe(false);
-    expect(isExcused("lost-element", null, alwaysBusy)).toBe(true);
+    expect(isExcused("missing-update", null, busyInMainPhase)).toBe(false);
+    expect(isExcused("missing-update", null, alwaysBusy)).toBe(true);
   });
 
-  it.each(["flood", "unanswered"] as const)(
+  it.each(["never-ok", "unanswered-request"] as const)(
     "may be excused if it is %s, as when a node's own timeouts expire",
     (kind) => {
       expect(isExcused(kind, 10, alwaysBusy)).toBe(true);
@@ -203,7 +207,7 @@ describe("another failure", () => {
     },
   );
 
-  it.each(["duplicate-id", "exited", "blocked-handler", "not-json"] as const)(
+  it.each(["wrong-answer", "exit", "unanswered-type", "bad-output"] as const)(
     "is never excused if it is %s",
     (kind) => {
       expect(isExcused(kind, 10, alwaysBusy)).toBe(false);

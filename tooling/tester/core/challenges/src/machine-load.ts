@@ -6,7 +6,7 @@
  * Overload is the measured time in which the tester could not keep up with the nodes' messages. It too
  * excuses only lateness.
  */
-import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
+import { type Anomaly, type AnomalyKind, provesBug } from "@gossip-glomers/checkers";
 import type { RunResult } from "@gossip-glomers/engine/data";
 import { CLIENT_TIMEOUT_MS } from "@gossip-glomers/engine/data";
 import {
@@ -47,12 +47,6 @@ export interface LoadEvidence {
   readonly overload?: Traffic;
 }
 
-type Symptom = Pick<Finding, "kind" | "severity" | "traits" | "node" | "at">;
-
-interface ExaminedRun extends Pick<RunResult, "valid" | "run"> {
-  readonly findings: readonly Symptom[];
-}
-
 /**
  * A wildcard node name for load samples from the real Maelstrom. We cannot tell its processes apart, so one
  * sample covers Maelstrom and all its nodes.
@@ -76,7 +70,11 @@ const NEGLIGIBLE_MS = 25;
 const MAX_TRAFFIC_FACTOR = 3;
 
 /** Checks whether CPU load can explain a run that is not valid, or in which a request timed out. */
-export function examineLoad(load: MachineLoad, { valid, run, findings }: ExaminedRun): LoadEvidence {
+export function examineLoad(
+  load: MachineLoad,
+  { valid, run, listAnomalies }: Pick<RunResult, "valid" | "run" | "listAnomalies">,
+): LoadEvidence {
+  const anomalies = listAnomalies();
   const operations = [...run.operationEvents.values()];
   const samplesSince = (at: Nanoseconds) => listSamples(load, (at - (operations[0]?.at ?? 0)) / NS_PER_MS);
   const mainPhaseEnd = operations.findLast(isMainRequest)?.at ?? 0;
@@ -85,25 +83,30 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
   // Earlier ones were harmless: requests succeeded, and updates had the whole recovery period to spread.
   const samples = samplesSince(Math.min(mainPhaseEnd, findFirstFailedRequest(run)));
 
-  const silences = findings.filter(({ kind }) => kind === "unresponsive");
-  function isSilentForGood({ node, at = 0 }: Symptom): boolean {
+  const silences = anomalies.filter(({ kind }) => kind === "silence");
+  function isSilentForGood({ node, at = 0 }: Anomaly): boolean {
     const mayHaveBacklog = at > mainPhaseEnd;
     // A node may use almost no CPU while it clears a backlog, so also check whether it still sends messages.
     if (mayHaveBacklog && sendsAfter(run, node, at + CLIENT_TIMEOUT_MS * NS_PER_MS)) return false;
     return couldHaveReplied(samplesSince(at), node, mayHaveBacklog);
   }
   // A node that waits for us to read its output keeps sending, and catches up once we do. Any other hangs.
-  function hangs({ kind, node, at = 0 }: Symptom): boolean {
-    if (kind !== "unresponsive" && kind !== "no-final-answer") return false;
+  // Examine only the first node, because the others may be waiting for it.
+  function hangs(kind: AnomalyKind): boolean {
+    const first = anomalies.find((anomaly) => anomaly.kind === kind);
+    if (first === undefined) return false;
+    const { node, at = 0 } = first;
     const isSending = sendsAfter(run, node, (run.events.at(-1)?.at ?? 0) - CLIENT_TIMEOUT_MS * NS_PER_MS);
     const calmMs = sumDurations(samplesSince(at).filter(({ isSaturated }) => !isSaturated));
     return !isSending || calmMs >= CLIENT_TIMEOUT_MS;
   }
-  const isOverloaded = hasFallenBehind(samples) && !findings.some(hangs);
+  const isOverloaded = hasFallenBehind(samples) && !hangs("silence") && !hangs("no-final-answer");
   // If one silent node has an excuse, excuse them all, because the others may be waiting for it.
   const hasFallenSilent = !isOverloaded && silences.length > 0 && silences.every(isSilentForGood);
   if (hasFallenSilent) return { hasFallenSilent };
-  if (findings.some(isNoDelay) || (valid === true && !operations.some(hasTimedOut))) return {};
+  // Load delays all types of request alike, so it cannot explain an unanswered type even in a valid run.
+  const hasOtherCause = anomalies.some((anomaly) => provesBug(anomaly) || anomaly.kind === "unanswered-type");
+  if (hasOtherCause || (valid === true && !operations.some(hasTimedOut))) return {};
 
   const excusingWait = excuseTimeout(samples, measureDelay);
   return isOverloaded ? { excusingWait, overload: measureTraffic(run, load) } : { excusingWait };
@@ -208,12 +211,6 @@ function couldHaveReplied(
     freeMs += Math.max(0, durationMs - stallMs - takenMs);
   }
   return freeMs >= CLIENT_TIMEOUT_MS;
-}
-
-/** Whether the finding has a cause other than delay. CPU load never excuses such a finding. */
-function isNoDelay(finding: Symptom): boolean {
-  const { mayBeDueToLoad, absence } = getTraits(finding);
-  return !mayBeDueToLoad && (finding.severity === "error" || absence === "reply");
 }
 
 function sendsAfter({ messages }: Run, node: string | undefined, time: Nanoseconds): boolean {

@@ -2,6 +2,16 @@
  * The main entry point is `judge`. We also export the individual checkers, and the helpers that `diagnostics`
  * uses to read their analyses.
  */
+
+export {
+  type Anomaly,
+  type AnomalyKind,
+  isMissingReply,
+  isWrongAnswer,
+  mayFollowTimeout,
+  provesBug,
+} from "./anomalies/anomaly.ts";
+export { listAnomalies, listWaitingRequests } from "./anomalies/list-anomalies.ts";
 export type { CycleName, ElleAnomalyName, LogAnomalyName } from "./anomaly-names.ts";
 export { type AvailabilityAnalysis, checkAvailability } from "./availability/availability.ts";
 export { type CounterAnalysis, checkCounter } from "./counter/counter.ts";
@@ -60,18 +70,25 @@ export { findRegisterDeadEnd, findRegisterWitness } from "./model/register-model
 export { freezeDeeply, isMutationError, printCanonically, toJson } from "./model/values.ts";
 export { findWitnessAmongWrites } from "./model/witness-among-writes.ts";
 export { countServerBytes } from "./net/server-bytes.ts";
-export { findStallEffects, mayBeDueToStall } from "./node-faults/busy-machine.ts";
+export { findStallEffects } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";
 export { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "./node-faults/late-reply.ts";
+export {
+  findMissingReplies,
+  listLossesDuring,
+  MAX_KILL_DELAY_NS,
+  mayLackReply,
+  type Silence,
+} from "./node-faults/missing-replies.ts";
 export { hasMalformedReply, RACE_REPORT_START } from "./node-faults/mistakes.ts";
-export { checkNodeFaults, type NodeFaultsAnalysis } from "./node-faults/node-faults.ts";
+export { CONCURRENCY_FAULTS, checkNodeFaults, type NodeFaultsAnalysis } from "./node-faults/node-faults.ts";
 export { readQuotedMessage } from "./node-faults/quoted-message.ts";
 export { hasDeadlock, mayBeSlowStart, type RunError } from "./node-faults/run-error.ts";
 export { isTimeout } from "./node-faults/timeout.ts";
 export {
   findWorkingType,
+  hasAnsweredOnlyInit,
   hasUnusableReply,
-  isTypeNeverAnswered,
   isUnansweredType,
 } from "./node-faults/unanswered-types.ts";
 export { latencies, okLatenciesMs, quantiles } from "./perf/perf.ts";

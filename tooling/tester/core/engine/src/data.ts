@@ -18,8 +18,13 @@ export * from "./options/test-options.ts";
 export * from "./options/write-options.ts";
 export { type Checks, judgeRun } from "./run/judge-run.ts";
 export { MessageCounter } from "./run/message-counter.ts";
-export type { JudgedRun, RunOutcome, RunResult } from "./run/outcome.ts";
-export { isWrongAnswer, provesBug } from "./run/proof.ts";
+export type {
+  JudgedRun,
+  RunOutcome,
+  RunResult,
+  UnexplainedOutcome,
+  UnexplainedResult,
+} from "./run/outcome.ts";
 export { MAX_MEGABYTES_PER_RUN } from "./run/simulation-budget.ts";
 export {
   getStatus,

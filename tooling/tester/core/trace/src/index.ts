@@ -111,6 +111,7 @@ export {
 } from "./model/outcomes.ts";
 export { findPartitions, type Partition, summarizePartition } from "./model/partitions.ts";
 export { perRun } from "./model/per-run.ts";
+export { listReactions, listSentBeforeNextInput } from "./model/reactions.ts";
 export { type ClientRequest, clientRequests, hasTimedOut } from "./model/requests.ts";
 export {
   bodyField,

@@ -1,5 +1,6 @@
 /** Virtual time does not wait for I/O outside the simulation, so such I/O can make a correct node fail. */
-import { createCrashedOutcome, isWrongAnswer, type RealTimeNeed } from "@gossip-glomers/engine";
+import { isWrongAnswer } from "@gossip-glomers/checkers";
+import { createCrashedOutcome, type RealTimeNeed } from "@gossip-glomers/engine";
 import { REAL_TIME_ADVICE } from "../run/real-modules.ts";
 import { type CompletedRun, runForVerdict } from "../run/run-test.ts";
 import { vary } from "../run/test.ts";
@@ -13,7 +14,7 @@ export async function excuseRealIo(run: CompletedRun, signal: AbortSignal): Prom
       ? outcome.hasSetupFailed === true
       : outcome.judged.interrupted === null &&
         outcome.judged.status !== "valid" &&
-        !outcome.judged.findings.some(isWrongAnswer);
+        !outcome.judged.listAnomalies().some(isWrongAnswer);
   const realTimeNeed = isSuspect ? await findRealIo(run, signal) : undefined;
   if (realTimeNeed === undefined) return run;
   const reason = `${realTimeNeed.reason} So this run has no verdict.\n${REAL_TIME_ADVICE}`;

@@ -1,15 +1,19 @@
 /**
- * Classifies failures. A run's cause is the kind of its first error finding. Sweeps treat two failures
- * with the same cause as the same bug.
+ * Decides whether a run counts as a failure, and names its cause. The checkers' anomalies decide. The name is
+ * the kind of the first error finding, and sweeps treat two failures with the same name as the same bug.
  */
 
 import { hasEndedInStorm } from "@gossip-glomers/challenges";
+import type { AnomalyKind } from "@gossip-glomers/checkers";
 import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
-import type { RunOutcome } from "@gossip-glomers/engine";
+import type { RunOutcome, UnexplainedOutcome } from "@gossip-glomers/engine";
 import { hasFaults } from "@gossip-glomers/trace";
 
 /** A run with fewer successful operations than this may be inconclusive purely by chance. */
 const MIN_SUCCESSES = 50;
+
+/** An injected fault can cause these by making a correct node unavailable. */
+const UNAVAILABILITY: readonly AnomalyKind[] = ["never-ok", "nothing-checked", "silence", "unanswered-type"];
 
 /**
  * Returns the cause of a failure, or null if the run is valid or inconclusive. Also returns null if the nodes
@@ -18,19 +22,26 @@ const MIN_SUCCESSES = 50;
  * @param hadFaults - whether faults were injected; by default, whether the run shows any
  */
 export function failureCause(outcome: RunOutcome, hadFaults = hasRunFaults(outcome)): string | null {
+  if (!countsAsFailure(outcome, hadFaults)) return null;
   if (outcome.kind === "crashed") return "crash";
-  // Ignore a run that a message storm cut short. Its errors may only be due to the early end.
-  if (hasEndedInStorm(outcome)) return null;
-  const errors = errorFindings(outcome);
-  const [first] = errors;
-  const signs = errors.map((error) => getTraits(error).unavailability);
-  const isOnlyUnavailable =
-    first !== undefined &&
-    !signs.includes(null) &&
-    (signs.includes("failures") || countSucceeded(outcome) < MIN_SUCCESSES);
-  if (isOnlyUnavailable && hadFaults) return null;
+  const [first] = errorFindings(outcome);
   if (first?.kind === "broken-invariant") return `${first.kind}: ${first.signature}`;
-  return first?.kind ?? (outcome.judged.valid === false ? "invalid" : null);
+  return first?.kind ?? "invalid";
+}
+
+function countsAsFailure(outcome: UnexplainedOutcome, hadFaults: boolean): boolean {
+  if (outcome.kind === "crashed") return true;
+  // Ignore a run that a message storm cut short. Its errors may only be due to the early end.
+  if (hasEndedInStorm(outcome)) return false;
+  const { valid, listAnomalies } = outcome.judged;
+  const reasons = new Set(listAnomalies().flatMap(({ kind, isTolerated }) => (isTolerated ? [] : kind)));
+  if (reasons.size === 0) return valid === false;
+  // A missed `--availability` counts by itself. Beside another reason, it only repeats that one.
+  if (reasons.size > 1) reasons.delete("low-availability");
+  if (!hadFaults || [...reasons].some((kind) => !UNAVAILABILITY.includes(kind))) return true;
+  // A fault can make one type of operation fail throughout. It explains the rest only if few operations succeeded.
+  const areOnlyFailures = reasons.has("never-ok") && !reasons.has("silence");
+  return !areOnlyFailures && countSucceeded(outcome) >= MIN_SUCCESSES;
 }
 
 /** Returns the crash signature if the whole run or a single node crashed. Returns null for other failures. */
@@ -60,8 +71,8 @@ export function sweepFailureCause(outcome: RunOutcome): string | null {
 
 /** Whether the run's first error says that some operation type never succeeded. */
 export function isNoSuccess(outcome: RunOutcome): boolean {
-  const [first] = errorFindings(outcome);
-  return first !== undefined && getTraits(first).unavailability === "failures" && !hasEndedInStorm(outcome);
+  const kind = errorFindings(outcome)[0]?.kind;
+  return (kind === "never-ok" || kind === "unexpected-exception") && !hasEndedInStorm(outcome);
 }
 
 /**
@@ -81,7 +92,7 @@ function errorFindings(outcome: RunOutcome): readonly Finding[] {
   return outcome.judged.findings.filter(isReasonForVerdict);
 }
 
-function countSucceeded(outcome: RunOutcome): number {
+function countSucceeded(outcome: UnexplainedOutcome): number {
   return outcome.kind === "judged"
     ? outcome.judged.run.history.filter(({ type }) => type === "ok").length
     : 0;

@@ -1,7 +1,6 @@
 /** Classifies the runs of a sweep, and decides which of them are reported. */
 
 import { readReportedMetrics } from "@gossip-glomers/challenges";
-import { getTraits } from "@gossip-glomers/diagnostics";
 import { getStatus, type RunOutcome, type Workload } from "@gossip-glomers/engine";
 import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
 import type { CompletedRun } from "../run/run-test.ts";
@@ -30,9 +29,9 @@ export function summarizePassedRun(outcome: RunOutcome, workload: Workload): Pas
 /** Whether the run is not valid only because too few operations succeeded, which may leave nothing to check. */
 export function isMerelyUnavailable(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed" || sweepFailureCause(outcome) !== null) return false;
-  const { valid, interrupted, findings } = outcome.judged;
+  const { valid, interrupted, listAnomalies } = outcome.judged;
   if (valid !== "unknown") return !valid;
-  return interrupted === null && findings.some((finding) => getTraits(finding).absence === "read");
+  return interrupted === null && listAnomalies().some(({ kind }) => kind === "nothing-checked");
 }
 
 export class SweepResults {

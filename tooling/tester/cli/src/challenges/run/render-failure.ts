@@ -2,7 +2,6 @@
 
 import {
   type Evidence,
-  findLeadingRace,
   listRequirements,
   type Part,
   type PlannedRun,
@@ -274,7 +273,8 @@ function renderInFull(
 }
 
 function findEarlierRace({ racingRun }: Failure): Finding | null {
-  return racingRun === null ? null : findLeadingRace(racingRun.outcome);
+  if (racingRun?.outcome.kind !== "judged") return null;
+  return racingRun.outcome.judged.findings.find(({ kind }) => kind === "data-race") ?? null;
 }
 
 function nameEarlierRace(failure: Failure, presentation: Presentation): readonly string[] {

@@ -1,4 +1,4 @@
-import { type FindingKind, phrase, plainFinding } from "@gossip-glomers/diagnostics";
+import type { AnomalyKind } from "@gossip-glomers/checkers";
 import { judgeRecording } from "@gossip-glomers/engine";
 import { parseTestArguments } from "@gossip-glomers/engine/data";
 import type { TraceEvent } from "@gossip-glomers/trace";
@@ -11,7 +11,7 @@ import type { ExaminedAttempt } from "./signs.ts";
 export interface Failure {
   readonly run?: RunName;
   readonly events?: readonly TraceEvent[];
-  readonly finding?: FindingKind;
+  readonly anomaly?: AnomalyKind;
   readonly evidence?: Partial<Evidence>;
   /** The longest time for which the machine has stalled. */
   readonly stallMs?: number;
@@ -19,7 +19,7 @@ export interface Failure {
 
 /** Returns a failed attempt at a run of 3c, in real time. */
 export async function createFailure(failure: Failure): Promise<[Part, ExaminedAttempt]> {
-  const { run = "smoke", events = [], finding = "exited", evidence, stallMs = 0 } = failure;
+  const { run = "smoke", events = [], anomaly = "exit", evidence, stallMs = 0 } = failure;
   const part = PARTS.find(({ id }) => id === "3c");
   const planned = part && planRuns(part, { hasProcessRun: true }).find(({ name }) => name === run);
   const options = parseTestArguments(["-w", "echo", "--bin", "node", "--node-count", "2"]);
@@ -27,9 +27,9 @@ export async function createFailure(failure: Failure): Promise<[Part, ExaminedAt
   if (part === undefined || planned === undefined || empty.kind === "crashed")
     throw new Error(`3c has no ${run} run`);
 
-  const findings = [plainFinding(finding, "error", { headline: phrase("case-unexplained") })];
+  const listAnomalies = () => [{ kind: anomaly }];
   const machineLoad = { seconds: 1, latestMs: stallMs, starvedSeconds: 0 };
-  const outcome = { ...empty, events, judged: { ...empty.judged, findings, machineLoad } };
+  const outcome = { ...empty, events, judged: { ...empty.judged, listAnomalies, machineLoad } };
   return [
     part,
     {

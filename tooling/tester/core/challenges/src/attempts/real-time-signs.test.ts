@@ -1,4 +1,4 @@
-import type { FindingKind } from "@gossip-glomers/diagnostics";
+import type { AnomalyKind } from "@gossip-glomers/checkers";
 import type { TraceEvent } from "@gossip-glomers/trace";
 import { describe, expect, it } from "vitest";
 import { createFailure, type Failure } from "./examined-attempt.fixture.ts";
@@ -32,13 +32,13 @@ it("a written file is suspected only once no other part writes files", async () 
 describe("a crash in the process run", () => {
   const crash = { run: "process", evidence: { isProven: true } } as const;
 
-  it.each<[string, string, FindingKind, number, boolean]>([
-    ["may be due to a short wait, after a call", "n1", "exited", 60, false],
-    ["is not due to the waits of an idle machine", "n1", "exited", 20, true],
-    ["is due to no wait if the node calls nobody", "c1", "exited", 900, true],
-    ["is due to no wait if a line is malformed", "n1", "not-json", 900, true],
-  ])("%s", async (_, dest, finding, stallMs, isProven) => {
-    const signs = await read({ ...crash, events: sendTo(dest), finding, stallMs }, { overlap: "none" });
+  it.each<[string, string, AnomalyKind, number, boolean]>([
+    ["may be due to a short wait, after a call", "n1", "exit", 60, false],
+    ["is not due to the waits of an idle machine", "n1", "exit", 20, true],
+    ["is due to no wait if the node calls nobody", "c1", "exit", 900, true],
+    ["is due to no wait if a line is malformed", "n1", "bad-output", 900, true],
+  ])("%s", async (_, dest, anomaly, stallMs, isProven) => {
+    const signs = await read({ ...crash, events: sendTo(dest), anomaly, stallMs }, { overlap: "none" });
     expect([signs.isProven, signs.wait === undefined]).toEqual([isProven, isProven]);
   });
 

@@ -2,8 +2,7 @@
  * Collects facts about a real-time attempt, as input for the retry rules. Most come from the trace, and the
  * runner supplies the rest.
  */
-import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
-import { describeSuspension, provesBug } from "@gossip-glomers/engine/data";
+import { describeSuspension } from "@gossip-glomers/engine/data";
 import { seconds } from "@gossip-glomers/simulator/vocabulary";
 import { involvesClient, type Run, type SendEvent } from "@gossip-glomers/trace";
 import type { Part } from "../challenges.ts";
@@ -104,9 +103,8 @@ function mayFollowShortDelay({ outcome, options }: ExaminedAttempt["run"]): bool
     !involvesClient(send) && !(hasPartition && options.nodes.includes(send.dest));
   const hasCalls = outcome.events.some((event) => event.kind === "send" && isCall(event));
   if (outcome.kind === "crashed") return hasCalls;
-  const isBadOutput = (finding: Finding): boolean =>
-    provesBug(finding) && getTraits(finding).question === "bad-output";
-  return hasCalls && !outcome.judged.findings.some(isBadOutput);
+  const anomalies = outcome.judged.listAnomalies();
+  return hasCalls && !anomalies.some(({ kind, isTolerated }) => kind === "bad-output" && !isTolerated);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Collects the facts about an attempt that are common to real and virtual time. */
-import { getTraits } from "@gossip-glomers/diagnostics";
-import type { RunOutcome, TestOptions } from "@gossip-glomers/engine/data";
-import { describeSuspension, provesBug } from "@gossip-glomers/engine/data";
+import { isMissingReply, provesBug } from "@gossip-glomers/checkers";
+import type { TestOptions, UnexplainedOutcome } from "@gossip-glomers/engine/data";
+import { describeSuspension } from "@gossip-glomers/engine/data";
 import { seconds } from "@gossip-glomers/simulator/vocabulary";
 import {
   groupBy,
@@ -27,7 +27,7 @@ export interface ExaminedAttempt {
   readonly conditions: Conditions;
   readonly evidence: Evidence;
   readonly run: {
-    readonly outcome: RunOutcome;
+    readonly outcome: UnexplainedOutcome;
     readonly options: TestOptions;
     readonly seed: number;
     readonly machineLoad: MachineLoad | null;
@@ -90,12 +90,12 @@ export function readTraceSigns(
     // has no request count to match.
     return realTimeNeed === undefined ? { ...crash, failedAfter } : { ...crash, realTimeNeed };
   }
-  const { run, findings } = outcome.judged;
+  const { run, listAnomalies } = outcome.judged;
   return {
     ...signs,
     failedAfter,
     mayBeStuck: !isProven || [...run.operationEvents.values()].some(hasTimedOut),
-    hasMissingReply: findings.some((finding) => getTraits(finding).absence === "reply"),
+    hasMissingReply: listAnomalies().some(isMissingReply),
   };
 }
 
@@ -103,10 +103,10 @@ export function readTraceSigns(
  * Returns a name for what went wrong, even if the run was excused as "too short". That excuse means that one
  * operation type never succeeded, but the run does not fail the part.
  */
-function nameSymptom({ problem, excuse }: Evidence, outcome: RunOutcome): string | undefined {
+function nameSymptom({ problem, excuse }: Evidence, outcome: UnexplainedOutcome): string | undefined {
   if (problem === null) return excuse === "too short" ? excuse : undefined;
-  const [finding] = outcome.kind === "judged" ? outcome.judged.findings : [];
-  return finding?.severity === "error" ? finding.kind : problem;
+  const anomalies = outcome.kind === "judged" ? outcome.judged.listAnomalies() : [];
+  return anomalies.find(({ isTolerated }) => !isTolerated)?.kind ?? problem;
 }
 
 /**
@@ -126,7 +126,7 @@ export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; unt
  * Returns undefined if the failure came after the main phase. No count is needed then: every passing run
  * completes that phase, even though real-time runs usually serve slightly fewer requests.
  */
-function countRequestsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
+function countRequestsToFailure(outcome: UnexplainedOutcome, timeLimitSeconds: number): number | undefined {
   const requests = listMainRequests(outcome.events);
   const failedAt = findTimeOfFailure(outcome);
   const mainPhaseEnd = (requests[0]?.at ?? 0) + seconds(timeLimitSeconds);
@@ -136,12 +136,12 @@ function countRequestsToFailure(outcome: RunOutcome, timeLimitSeconds: number): 
 }
 
 /** Returns infinity for a failure without a time, such as a lost value. */
-function findTimeOfFailure(outcome: RunOutcome): Nanoseconds {
+function findTimeOfFailure(outcome: UnexplainedOutcome): Nanoseconds {
   const exit = outcome.events.find((event) => event.kind === "fault" && event.fault.fault === "exited");
   if (exit !== undefined) return exit.at;
   if (outcome.kind === "crashed") return outcome.events.at(-1)?.at ?? 0;
-  const times = outcome.judged.findings.filter(provesBug).map(({ at = Number.POSITIVE_INFINITY }) => at);
-  return Math.min(...times);
+  const bugs = outcome.judged.listAnomalies().filter(provesBug);
+  return bugs.reduce((first, { at = first }) => Math.min(first, at), Number.POSITIVE_INFINITY);
 }
 
 /**

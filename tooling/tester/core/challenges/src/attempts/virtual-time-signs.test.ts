@@ -15,7 +15,7 @@ it.each([
 });
 
 it("a wrong answer is not due to real I/O, even if the node is stuck too", async () => {
-  const signs = await read({ finding: "duplicate-id" }, { mayHideRealIo: true });
+  const signs = await read({ anomaly: "wrong-answer" }, { mayHideRealIo: true });
   expect(signs).toMatchObject({ mayBeStuck: true, mayAwaitRealIo: false });
 });
 

@@ -3,8 +3,8 @@
  * runner supplies the rest.
  */
 
+import { isWrongAnswer, provesBug } from "@gossip-glomers/checkers";
 import { judgeRecording } from "@gossip-glomers/engine";
-import { isWrongAnswer, provesBug } from "@gossip-glomers/engine/data";
 import type { Part } from "../challenges.ts";
 import type { Signs } from "./attempt.ts";
 import { type ExaminedAttempt, readTraceSigns } from "./signs.ts";
@@ -33,7 +33,7 @@ export async function readVirtualTimeSigns(
   const mayBeDelayed =
     outcome.kind === "judged" &&
     outcome.judged.interrupted === null &&
-    !outcome.judged.findings.some(isWrongAnswer);
+    !outcome.judged.listAnomalies().some(isWrongAnswer);
   const isOverBudget =
     conditions.hasBudget && signs.realTimeNeed?.cause === "budget" && !signs.hasExceededLimit;
   return {
@@ -53,5 +53,5 @@ export async function readVirtualTimeSigns(
 async function showsBug({ options, seed, outcome: { events } }: ExaminedAttempt["run"]): Promise<boolean> {
   const recording = { events, crash: null, stopReason: "stopped for its budget" };
   const outcome = await judgeRecording({ options, seed }, recording);
-  return outcome.kind === "judged" && outcome.judged.findings.some(provesBug);
+  return outcome.kind === "judged" && outcome.judged.listAnomalies().some(provesBug);
 }

@@ -1,5 +1,12 @@
 /** The types and helpers that all kafka anomalies share. */
-import { type Datum, type DatumRecord, EdnSymbol, keyword, type Operation } from "@gossip-glomers/trace";
+import {
+  type Datum,
+  type DatumRecord,
+  EdnSymbol,
+  keyword,
+  type Nanoseconds,
+  type Operation,
+} from "@gossip-glomers/trace";
 import type { LogAnomalyName } from "../anomaly-names.ts";
 import { type Identity, identityText } from "../datum/identity.ts";
 import type { LogAnalysis } from "./analysis.ts";
@@ -24,6 +31,8 @@ export interface LogCase {
   readonly offsets?: readonly number[];
   /** The operations that contradict each other. The last one reveals the anomaly. */
   readonly operations: readonly Operation[];
+  /** When the anomaly occurred. Set only if `operations` is empty. */
+  readonly at?: Nanoseconds;
 }
 
 export type CasesByType = ReadonlyMap<LogAnomalyName, readonly LogCase[]>;

@@ -42,6 +42,7 @@ export function findSkippedStarts(log: LogAnalysis): readonly LogCase[] {
         key,
         values: [value],
         operations: [],
+        at: message.at,
       });
     }
   }

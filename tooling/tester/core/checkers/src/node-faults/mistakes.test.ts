@@ -9,7 +9,8 @@ import { expect, test } from "vitest";
 import { checkMistakes } from "./mistakes.ts";
 
 function listMistakes(events: readonly TraceEvent[], isAnswer = (_: Operation) => false): readonly string[] {
-  return checkMistakes(runOfEvents(events), { maelstromCompat: false, isAnswer })?.analysis.mistakes ?? [];
+  const verdict = checkMistakes(runOfEvents(events), { maelstromCompat: false, isAnswer });
+  return [...(verdict?.analysis.mistakes.keys() ?? [])];
 }
 
 /** c1's second request to n0 fails, after n0 has sent `body` to `dest`. */

@@ -9,6 +9,7 @@ import {
   isValidErrorCode,
   keyword,
   type LogEvent,
+  type Nanoseconds,
   type Operation,
   type Run,
   readFailedAssertion,
@@ -23,7 +24,8 @@ type Mistake =
 
 export interface MistakesAnalysis {
   readonly kind: "mistakes";
-  readonly mistakes: readonly Mistake[];
+  /** When each kind of mistake first occurred. */
+  readonly mistakes: ReadonlyMap<Mistake, Nanoseconds>;
 }
 
 interface MistakeOptions {
@@ -39,26 +41,29 @@ const EARLIER_ACCESS = /^Previous (?:atomic )?(?:read|write) at 0x[\da-f]+ by /;
 
 /** Returns null if the run has none of these mistakes. */
 export function checkMistakes(run: Run, options: MistakeOptions): Verdict<MistakesAnalysis> | null {
-  const mistakes = listMistakes(run, options);
-  if (mistakes.length === 0) return null;
+  const mistakes = findMistakes(run, options);
+  if (mistakes.size === 0) return null;
   const analysis = { kind: "mistakes", mistakes } as const;
-  const result = { kinds: mistakes.map((mistake) => keyword(mistake)) };
+  const result = { kinds: [...mistakes.keys()].map((mistake) => keyword(mistake)) };
   const definition = { valid: false, result, analysis };
   return selectVerdict({ definition, maelstrom: { ...definition, valid: true } }, options.maelstromCompat);
 }
 
-function listMistakes(run: Run, { isAnswer }: MistakeOptions): readonly Mistake[] {
+function findMistakes(run: Run, { isAnswer }: MistakeOptions): MistakesAnalysis["mistakes"] {
   const failed = run.history.filter((op) => op.error !== undefined && isAnswer?.(op) !== true);
   const replies = failed.map((op) => findLastExchange(run, op).reply);
+  const unmatched = replies.includes(undefined) ? findUnmatchedReplies(run) : [];
   const logs = [...run.logs.values()];
-  const mistakes: Mistake[] = [];
-  if (failed.some(hasMalformedReply)) mistakes.push("malformed-reply");
-  if (replies.some(hasIllegalCode)) mistakes.push("unreadable-error");
-  if (replies.includes(undefined) && findUnmatchedReplies(run).some(isCertainlyWrong))
-    mistakes.push("unheard-answer");
-  if (logs.some((log) => log.some((event) => readFailedAssertion(event) !== null)))
-    mistakes.push("failed-assertion");
-  if (logs.some(hasRaceReport)) mistakes.push("logged-data-race");
+  const mistakes = new Map<Mistake, Nanoseconds>();
+  function add(mistake: Mistake, at: Nanoseconds | undefined): void {
+    if (at !== undefined) mistakes.set(mistake, Math.min(at, mistakes.get(mistake) ?? at));
+  }
+  add("malformed-reply", failed.find(hasMalformedReply)?.time);
+  add("unreadable-error", replies.find(hasIllegalCode)?.at);
+  add("unheard-answer", unmatched.find(isCertainlyWrong)?.reply.at);
+  for (const log of logs)
+    add("failed-assertion", log.find((event) => readFailedAssertion(event) !== null)?.at);
+  for (const log of logs) add("logged-data-race", findRaceReport(log)?.at);
   return mistakes;
 }
 
@@ -85,7 +90,7 @@ function isCertainlyWrong({ request, reply, msgId }: UnmatchedReply): boolean {
   return reply.dest === request.src && !isForEarlierRequest;
 }
 
-function hasRaceReport(log: readonly LogEvent[]): boolean {
+function findRaceReport(log: readonly LogEvent[]): LogEvent | undefined {
   const start = log.findIndex(({ line }) => line === RACE_REPORT_START);
-  return start !== -1 && log.slice(start).some(({ line }) => EARLIER_ACCESS.test(line));
+  return start === -1 ? undefined : log.slice(start).find(({ line }) => EARLIER_ACCESS.test(line));
 }

@@ -7,6 +7,7 @@
  * `maelstromCompat`.
  */
 import {
+  type ConcurrencyFault,
   listFaults,
   type Nanoseconds,
   type NodeFault,
@@ -29,6 +30,12 @@ const FATAL_FAULTS: ReadonlySet<NodeFault["fault"]> = new Set<NodeFault["fault"]
   // might still finish.
   "data-race",
   "deadlock",
+]);
+
+export const CONCURRENCY_FAULTS: ReadonlySet<NodeFault["fault"]> = new Set<ConcurrencyFault["fault"]>([
+  "data-race",
+  "deadlock",
+  "blocked-handler",
 ]);
 
 export interface NodeFaultsAnalysis {

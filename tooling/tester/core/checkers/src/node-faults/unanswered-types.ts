@@ -12,6 +12,8 @@ import {
   type ClientRequest,
   clientRequests,
   findOutcome,
+  isClient,
+  Journal,
   perRun,
   type Run,
   type SendEvent,
@@ -46,6 +48,16 @@ export function findWorkingType(run: Run, type: string): string | undefined {
   // If an otherwise working type also times out, the hang is not specific to one type.
   if (workingTypes.some(([, { timedOut }]) => timedOut > 0)) return undefined;
   return workingTypes.at(-1)?.[0];
+}
+
+/**
+ * Recognises a node that replied to `init` and to nothing else. This covers echo and unique-ids, which have
+ * no second request type to compare with, and nodes written for a different workload.
+ */
+export function hasAnsweredOnlyInit(run: Run, node: string): boolean {
+  const sent = Journal.of(run).sentBy(node);
+  const isReply = ({ dest }: SendEvent) => isClient(dest);
+  return sent.some(isReply) && sent.every((message) => !isReply(message) || typeOf(message) === "init_ok");
 }
 
 /** Whether the node sent a late or misaddressed reply. */

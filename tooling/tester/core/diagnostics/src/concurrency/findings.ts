@@ -4,25 +4,13 @@
  */
 
 import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
-import {
-  type ConcurrencyFault,
-  groupBy,
-  type NodeFault,
-  type NodeFaultEvent,
-  type Run,
-} from "@gossip-glomers/trace";
+import { groupBy, type NodeFaultEvent, type Run } from "@gossip-glomers/trace";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { explainBlockedHandler } from "./blocked-handler.ts";
 import { explainDataRace, findWrite } from "./data-race.ts";
 import { explainDeadlock } from "./deadlock.ts";
 import { formatLine } from "./source-lines.ts";
-
-export const CONCURRENCY_FAULTS: ReadonlySet<NodeFault["fault"]> = new Set<ConcurrencyFault["fault"]>([
-  "data-race",
-  "deadlock",
-  "blocked-handler",
-]);
 
 interface ExplainedFault {
   readonly event: NodeFaultEvent;

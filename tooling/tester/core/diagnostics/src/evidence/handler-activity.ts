@@ -4,31 +4,9 @@
  * The trace does not record which request caused a message. If the node handled several requests
  * concurrently, the results include the messages for all those requests.
  */
-import {
-  isClient,
-  Journal,
-  type Run,
-  type SendEvent,
-  senderOf,
-  type TracePosition,
-} from "@gossip-glomers/trace";
+import { isClient, Journal, type Run, senderOf, type TracePosition } from "@gossip-glomers/trace";
 import type { Handling } from "./handling.ts";
 import { listServiceCalls, type ServiceCall } from "./service-calls.ts";
-
-/**
- * Lists the messages that a node sent to peers and services between `request` and the node's next input. The
- * request caused these messages, unless a timer fired in that interval.
- */
-export function listReactions(run: Run, request: SendEvent): readonly SendEvent[] {
-  return listSentBeforeNextInput(run, request).filter(({ dest }) => !isClient(dest));
-}
-
-export function listSentBeforeNextInput(run: Run, input: SendEvent): readonly SendEvent[] {
-  const journal = Journal.of(run);
-  const arrival = journal.arrivalPosition(input);
-  const next = journal.deliveriesTo(input.dest).find(({ position }) => position > arrival);
-  return journal.sentBetween(input.dest, arrival, next?.position ?? Number.POSITIVE_INFINITY);
-}
 
 /** The service calls that the handler began before it replied. */
 export function listHandlerCalls(run: Run, handling: Handling): readonly ServiceCall[] {

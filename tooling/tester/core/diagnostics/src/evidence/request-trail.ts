@@ -13,6 +13,7 @@ import {
   isClient,
   isService,
   Journal,
+  listSentBeforeNextInput,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -20,7 +21,6 @@ import {
   type TracePosition,
   typeOf,
 } from "@gossip-glomers/trace";
-import { listSentBeforeNextInput } from "./handler-activity.ts";
 import { printKey } from "./service-calls.ts";
 
 /** A message sent longer than this after the node's last input is attributed to a timer. */

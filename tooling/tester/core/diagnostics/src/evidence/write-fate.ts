@@ -13,8 +13,14 @@
  * its list is. We report `received` only for a definite carrier, and `never-sent` only if the list is
  * complete. causes/lost-write.ts describes the result.
  */
-import { Journal, type Run, type SendEvent, senderOf, type TracePosition } from "@gossip-glomers/trace";
-import { listReactions } from "./handler-activity.ts";
+import {
+  Journal,
+  listReactions,
+  type Run,
+  type SendEvent,
+  senderOf,
+  type TracePosition,
+} from "@gossip-glomers/trace";
 import { listServiceCalls } from "./service-calls.ts";
 
 /** The messages between nodes that carry a write. */

@@ -1,4 +1,4 @@
-/** Traits determine how triage, sweeps and reports treat a finding. */
+/** Traits determine how triage and reports order and filter findings. They affect no verdict or retry. */
 import type { CycleName } from "@gossip-glomers/checkers";
 import type { FindingKind } from "./kinds.ts";
 
@@ -46,12 +46,6 @@ export interface FindingTraits {
    * replies and updates, and resends, but not crashes, malformed output or wrong answers.
    */
   readonly mayBeDueToLoad: boolean;
-  /**
-   * Set if an injected fault can cause this finding by making a correct node unavailable. With "failures",
-   * the finding reports the failed operations themselves. With "consequence", it reports a side effect of
-   * having too few successful operations.
-   */
-  readonly unavailability: "failures" | "consequence" | null;
   /** Whether sweeps omit this warning, because correct nodes often get it under faults. */
   readonly isRoutineWarning: boolean;
   /** Whether an injected fault explains the finding. For example, a partition explains an RPC timeout. */
@@ -89,7 +83,6 @@ const PLAIN: FindingTraits = {
   absence: null,
   explainsWait: false,
   mayBeDueToLoad: false,
-  unavailability: null,
   isRoutineWarning: false,
   isDueToFault: false,
   isFailedAssertion: false,
@@ -124,7 +117,6 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
     reach: "requests",
     absence: "reply",
     explainsWait: true,
-    unavailability: "consequence",
   },
   flood: { ...DELAY, question: "storm", explainsWait: true },
   "endless-retries": DELAY,
@@ -153,11 +145,11 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "late-reply": { ...NO_REPLY, explainsWait: false },
   "silent-node": { ...NO_REPLY, reach: "delays" },
   unanswered: NO_REPLY,
-  unresponsive: { ...NO_REPLY, reach: "delays", unavailability: "consequence" },
+  unresponsive: { ...NO_REPLY, reach: "delays" },
   "busy-machine": { ...DELAY, question: "busy-machine", reach: "requests", isRoutineWarning: true },
-  "never-ok": { ...DELAY, reach: "requests", absence: "success", unavailability: "failures" },
+  "never-ok": { ...DELAY, reach: "requests", absence: "success" },
   unavailable: { ...DELAY, absence: "success" },
-  "unexpected-exception": { ...DELAY, reach: "requests", unavailability: "failures", isRoutineWarning: true },
+  "unexpected-exception": { ...DELAY, reach: "requests", isRoutineWarning: true },
   "no-final-answer": DELAY,
   "refusing-follower": PLAIN,
   "rejected-type": { ...PLAIN, absence: "success" },
@@ -188,7 +180,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   // Logs.
   "lost-write": MISSING_UPDATE,
   unseen: MISSING_UPDATE,
-  "nothing-polled": { ...NOTHING_CHECKED, unavailability: "consequence" },
+  "nothing-polled": NOTHING_CHECKED,
   duplicate: PLAIN,
   "inconsistent-offsets": PLAIN,
   "int-nonmonotonic-poll": PLAIN,
@@ -219,7 +211,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "model-error": PLAIN,
 
   // Transactions.
-  "empty-transaction-graph": { ...DELAY, unavailability: "consequence" },
+  "empty-transaction-graph": DELAY,
   G1a: PLAIN,
   G1b: PLAIN,
   "cyclic-versions": PLAIN,

@@ -1,10 +1,9 @@
 /** Turns the faults that a host recorded, such as malformed lines and exits, into findings. */
 
-import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
+import { CONCURRENCY_FAULTS, type NodeFaultsAnalysis } from "@gossip-glomers/checkers";
 import { getOrAdd, MUTING_FAULTS, type NodeFaultEvent, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
-import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { quoteLastStderrLines } from "../logs/stderr.ts";
 import { explainBusyMachine } from "../triage/busy-machine.ts";

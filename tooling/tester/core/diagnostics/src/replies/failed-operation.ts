@@ -14,7 +14,7 @@
  * These are facts about one operation, and carry no advice: a correct node may fail in each of these ways.
  */
 
-import { isTimeout } from "@gossip-glomers/checkers";
+import { isTimeout, MAX_KILL_DELAY_NS } from "@gossip-glomers/checkers";
 import {
   type CallOutcome,
   clientRequests,
@@ -26,6 +26,7 @@ import {
   isVector,
   Journal,
   listCrashes,
+  listReactions,
   listStops,
   type Nanoseconds,
   type Operation,
@@ -36,7 +37,6 @@ import {
 } from "@gossip-glomers/trace";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { locateErrorReply } from "../crashes/crash.ts";
-import { listReactions } from "../evidence/handler-activity.ts";
 import { findOnlyInput } from "../evidence/handler-exchanges.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { traceCalls } from "../evidence/request-trail.ts";
@@ -61,12 +61,6 @@ export interface UnansweredCall {
   /** The request message. Also includes the reply if the network lost it. */
   readonly cited: readonly SendEvent[];
 }
-
-/**
- * How long a node may be down before its kill is recorded. The nemesis records a kill only after completing
- * it.
- */
-export const MAX_KILL_DELAY_NS: Nanoseconds = 5e8;
 
 /** Explains the first of several operations that failed. The caller adds a headline about all of them. */
 export function explainFirstFailure(run: Run, completion: Operation): Omit<CaseDraft, "headline"> {

@@ -16,13 +16,13 @@ import {
   hasReturned,
   isClient,
   Journal,
+  listSentBeforeNextInput,
   type Nanoseconds,
   type Run,
   type SendEvent,
   senderOf,
   typeOf,
 } from "@gossip-glomers/trace";
-import { listSentBeforeNextInput } from "../evidence/handler-activity.ts";
 import {
   attributeCalls,
   findRepeatedCall,

@@ -7,6 +7,7 @@
 
 import {
   type CheckOptions,
+  listWaitingRequests,
   MalformedOperationError,
   type PartVerdict,
   type RunVerdict,
@@ -119,22 +120,11 @@ function isFatalMistake(finding: Finding, { parts }: RunVerdict): boolean {
   const { valid, analysis } = parts.get("mistakes") ?? {};
   if (valid !== false || analysis?.kind !== "mistakes") return false;
   const name = getTraits(finding).isFailedAssertion ? "failed-assertion" : finding.kind;
-  return analysis.mistakes.some((mistake) => mistake === name);
+  return [...analysis.mistakes.keys()].some((mistake) => mistake === name);
 }
 
 function isFlawless({ history }: Run, { valid }: RunVerdict): boolean {
   return valid === true && history.every((op) => op.error === undefined && op.exception === undefined);
-}
-
-/**
- * Returns the ids of requests that may legitimately block according to the workload's model. An example is a
- * request for a held lock.
- */
-function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<number> {
-  const analysis = verdict.parts.get("workload")?.analysis;
-  const keys = analysis?.kind === "specification" ? analysis.keys : [];
-  const invocations = keys.flatMap(({ listWaiting }) => listWaiting?.() ?? []);
-  return new Set(invocations.flatMap(({ index }) => run.operationEvents.get(index)?.request ?? []));
 }
 
 /**

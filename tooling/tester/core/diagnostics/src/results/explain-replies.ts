@@ -3,8 +3,8 @@
  * these problems requires the run's messages. The checks apply to every workload, and Maelstrom has no
  * equivalent.
  */
-import { type CheckOptions, isTimeout } from "@gossip-glomers/checkers";
-import type { Operation, Run } from "@gossip-glomers/trace";
+import { type CheckOptions, mayLackReply } from "@gossip-glomers/checkers";
+import type { Run } from "@gossip-glomers/trace";
 import type { Finding } from "../finding/finding.ts";
 import { explainInvalidErrorCodes } from "../replies/error-codes.ts";
 import { explainUnmatchedReplies } from "../replies/explain-unmatched-replies.ts";
@@ -28,10 +28,4 @@ export function explainReplies(
     ...explainDuplicateReplies(run, maelstromCompat),
     ...(hasFailures ? explainInvalidErrorCodes(run) : []),
   ];
-}
-
-function mayLackReply(run: Run, op: Operation): boolean {
-  // Skip injected faults and Kafka client crashes. They also have the type `info`, but they send no request.
-  if (op.process === "nemesis" || op.f === "crash") return false;
-  return op.type === "info" || isTimeout(run, op);
 }

@@ -1,7 +1,7 @@
 /**
  * Explains why a running node failed to reply. In Maelstrom's results, that looks the same as slowness.
  *
- * unanswered-requests.ts finds the missing replies that must be the receiving node's fault. There are two
+ * `findMissingReplies` finds the missing replies that must be the receiving node's fault. There are two
  * patterns:
  *
  *     a silence (`unresponsive`)      the node replies to nothing from some point on
@@ -13,7 +13,7 @@
  * then on, that error becomes the headline (repeated-error.ts).
  */
 
-import { isTypeNeverAnswered, mayBeDueToStall } from "@gossip-glomers/checkers";
+import { findMissingReplies, type Silence } from "@gossip-glomers/checkers";
 import {
   type ClientRequest,
   clientRequests,
@@ -36,11 +36,7 @@ import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 import { type Evidence, findError, findWorkUntilEnd } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
-import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
 import { findTypePattern } from "./unanswered-types.ts";
-
-/** If the machine stalled for at least this long, we do not blame the node for a single missing reply. */
-const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
 
 /** A silent node may leave thousands of requests unanswered. The finding links to the first few. */
 const MAX_LISTED_REQUESTS = 5;
@@ -61,28 +57,12 @@ export function explainMissingReplies(
   waiting: ReadonlySet<number> = new Set(),
 ): readonly Finding[] {
   const end = run.events.at(-1)?.at ?? 0;
-  const isDue = ({ request }: ClientRequest) => !waiting.has(request.id);
-  const silences = findSilences(run)
-    .filter(({ requests }) => requests.some(isDue))
-    .filter(
-      ({ first }) => isTypeNeverAnswered(run, first.request) || !mayBeDueToStall(end - first.at, lateness),
-    );
-  const skipped = findSkippedRequests(run)
-    .filter(isDue)
-    .filter(({ request, at, until }) => {
-      const mayHaveStalled = lateness >= MAX_HARMLESS_STALL_NS || mayBeDueToStall(until - at, lateness);
-      return !mayHaveStalled || isTypeNeverAnswered(run, request);
-    });
+  const { silences, skipped } = findMissingReplies(run, lateness, waiting);
   const nodeOf = ({ node }: ClientRequest) => node;
-  // Do not conclude that a node has stopped if it was already skipping many requests.
-  const hasStopped = ({ node, requests }: Silence) =>
-    skipped.filter((request) => request.node === node).length <= requests.length;
   return [
-    ...silences
-      .filter(hasStopped)
-      .flatMap((silence) =>
-        buildFindings(run, "unresponsive", "warning", [explainSilence(run, silence, end)]),
-      ),
+    ...silences.flatMap((silence) =>
+      buildFindings(run, "unresponsive", "warning", [explainSilence(run, silence, end)]),
+    ),
     ...buildFindingsByNode(run, "unanswered", "warning", skipped, nodeOf, (request) =>
       explainSkip(run, request),
     ),

@@ -296,8 +296,8 @@ function wasRefusedBefore({ kind, node, story }: Finding, missingReply: Finding)
 
 /** Whether an anomaly reports a wrong answer, as opposed to something missing or late. */
 function violatesSafety(anomaly: Finding): boolean {
-  const { absence, mayBeDueToLoad, unavailability } = getTraits(anomaly);
-  return absence === null && !mayBeDueToLoad && unavailability === null;
+  const { absence, mayBeDueToLoad } = getTraits(anomaly);
+  return absence === null && !mayBeDueToLoad;
 }
 
 /**

@@ -3,8 +3,11 @@
  * only on the run's events, the workload and the `Checks` options.
  */
 import {
+  type Anomaly,
   findStallEffects,
+  isWrongAnswer,
   judge,
+  listAnomalies,
   type RunVerdict,
   type SearchMonitor,
   type Validity,
@@ -16,6 +19,7 @@ import {
   hasFaults,
   hasUnsimulatedPowerLoss,
   keyword,
+  lazily,
   type Operation,
   type Run,
   type TraceHeader,
@@ -26,7 +30,6 @@ import { listUnfiredLines } from "../script/unfired-faults.ts";
 import { computePatience } from "../workloads/final-phase.ts";
 import { workloadNames } from "../workloads/names.ts";
 import type { Workload } from "../workloads/workload.ts";
-import { isWrongAnswer } from "./proof.ts";
 import { describeSuspension, hasNodeExited } from "./suspension.ts";
 import { listUnfiredKinds } from "./unfired-kinds.ts";
 
@@ -68,6 +71,8 @@ interface Judgement {
   readonly verdict: RunVerdict;
   /** The content of results.edn. */
   readonly datum: DatumRecord;
+  /** See `RunResult`. */
+  readonly listAnomalies: () => readonly Anomaly[];
   /** Computed when they are first read, because explaining takes longer than judging. */
   readonly findings: readonly Finding[];
   /** See `RunResult`. */
@@ -97,8 +102,9 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
     unfiredKinds,
     missesPowerLoss,
   });
+  const getAnomalies = lazily(() => listAnomalies(run, verdict, isCutShort));
   const suspension = describeSuspension(run.machineLoad);
-  if (suspension !== null && !hasNodeExited(run) && !explained.findings.some(isWrongAnswer)) {
+  if (suspension !== null && !hasNodeExited(run) && !getAnomalies().some(isWrongAnswer)) {
     const headline = phrase("run-interrupted", { text: suspension });
     const { findings: _, ...parts } = explained.datum;
     const datum = { ...parts, "valid?": keyword("unknown") };
@@ -106,6 +112,7 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
       valid: "unknown",
       verdict,
       datum,
+      listAnomalies: () => [],
       findings: [plainFinding("interrupted", "warning", { headline })],
       wasSuspended: true,
     };
@@ -114,6 +121,7 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
     valid: verdict.valid,
     verdict,
     datum: explained.datum,
+    listAnomalies: getAnomalies,
     get findings() {
       return explained.findings;
     },

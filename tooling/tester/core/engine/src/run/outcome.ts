@@ -1,5 +1,5 @@
 /** The outcome of a run: a verdict, or a crash that left nothing to judge. */
-import type { Validity } from "@gossip-glomers/checkers";
+import type { Anomaly, Validity } from "@gossip-glomers/checkers";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import type {
@@ -13,7 +13,11 @@ import type {
 import type { RealTimeNeed } from "../options/parsers.ts";
 import type { Status } from "./status.ts";
 
-export type RunOutcome = JudgedOutcome | CrashedOutcome;
+export type RunOutcome = JudgedOutcome<RunResult> | CrashedOutcome;
+
+/** Code that decides a verdict or a retry takes these two types, so that no finding can affect the decision. */
+export type UnexplainedOutcome = JudgedOutcome<UnexplainedResult> | CrashedOutcome;
+export type UnexplainedResult = Omit<RunResult, "findings">;
 
 interface RecordedRun {
   readonly events: readonly TraceEvent[];
@@ -21,9 +25,9 @@ interface RecordedRun {
   readonly results: DatumRecord;
 }
 
-interface JudgedOutcome extends RecordedRun {
+interface JudgedOutcome<Result> extends RecordedRun {
   readonly kind: "judged";
-  readonly judged: RunResult;
+  readonly judged: Result;
   /** Whether we delayed messages to test for a storm, and found none. */
   readonly hasDelayedMessages?: boolean;
 }
@@ -58,6 +62,9 @@ export interface RunResult {
   readonly valid: Validity;
   /** The content of results.edn. */
   readonly results: DatumRecord;
+  /** Returns what went wrong, most serious first. Lazy, because it may index the whole trace. */
+  readonly listAnomalies: () => readonly Anomaly[];
+  /** These only explain. Decisions about the run use `listAnomalies`. */
   readonly findings: readonly Finding[];
   readonly run: Run;
   /**

@@ -271,6 +271,7 @@ function judgeEvents(
     status,
     valid,
     results: interrupted === null ? results : markInterrupted(results, interrupted),
+    listAnomalies: verdict.listAnomalies,
     // Lazy, because explaining takes longer than judging, and most callers skip it for a valid run.
     get findings() {
       return verdict.findings;

@@ -5,6 +5,7 @@
  */
 
 import {
+  type Anomaly,
   checkStats,
   countServerBytes,
   okLatenciesMs,
@@ -109,6 +110,8 @@ export interface CheckedRun {
   readonly valid: Validity;
   readonly status: Status;
   readonly results: DatumRecord;
+  /** See `RunResult`. Returns none if the checkers did not run. */
+  readonly listAnomalies: () => readonly Anomaly[];
   readonly findings: readonly Finding[];
   readonly run: Run;
   /** The command line that repeats the run, if glomers made it. */
@@ -283,6 +286,8 @@ export function checkRun(
     valid,
     status: decideStoredStatus(valid, run, unfinished),
     results: stored.timed ? datum : withoutDurations(datum, config.workload),
+    listAnomalies:
+      stored.trace === null ? () => excuseMutedNodes(judged.listAnomalies()) : judged.listAnomalies,
     get findings() {
       return findings();
     },
@@ -300,6 +305,17 @@ export function checkRun(
     nodeLogs: stored.nodeLogs,
     nodeLogLengths: stored.nodeLogLengths,
   };
+}
+
+/**
+ * Maelstrom stops reading a node after a single late reply (MAELSTROM.md 4.2). So in its runs, a silent node
+ * may only have been delayed.
+ */
+function excuseMutedNodes(anomalies: readonly Anomaly[]): readonly Anomaly[] {
+  const silentNodes = new Set(anomalies.filter(({ kind }) => kind === "silence").map(({ node }) => node));
+  return anomalies.filter(
+    ({ kind, node }) => !silentNodes.has(node) || (kind !== "silence" && kind !== "unanswered-type"),
+  );
 }
 
 function checkAbortedRun(
@@ -320,6 +336,7 @@ function checkAbortedRun(
     valid: "unknown",
     status: decideStoredStatus("unknown", run, unfinished),
     results: { stats, "valid?": keyword("unknown") },
+    listAnomalies: () => [],
     findings,
     run,
     ...readOrigin(stored, files),
@@ -378,6 +395,7 @@ function acceptStoredVerdict(stored: StoredRun, config: CheckConfig, files: File
     valid,
     status: decideStoredStatus(valid, run, unfinished),
     results: { stats: checkStats(run).result, "valid?": keyword("unknown"), ...results },
+    listAnomalies: () => [],
     findings: [...(unfinished?.findings ?? []), ...findings],
     run,
     ...readOrigin(stored, files),

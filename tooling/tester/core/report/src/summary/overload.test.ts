@@ -31,6 +31,7 @@ function createRun(
     results: {},
     run: runOfHistory([...invoke(operations, 0), ...invoke(5, 20e9)]),
     machineLoad: null,
+    listAnomalies: () => [],
     ...overrides,
   };
 }
@@ -57,7 +58,7 @@ it("does not suspect a machine that was measured to be idle", () => {
 
 it("does not lead with slow answers if the run shows something worse", () => {
   expect(explain(createRun(130, { valid: false }), 400)).toBe("");
-  expect(explain(createRun(130, { findings: [{ kind: "flood", severity: "warning" }] }), 400)).toBe("");
+  expect(explain(createRun(130, { findings: [{ kind: "flood" }] }), 400)).toBe("");
 });
 
 it("reports nothing if replies are fast, even if few operations completed", () => {
@@ -95,13 +96,13 @@ it.each([
   "silent-node",
   "unresponsive",
 ] as const)("does not call a node slow if its clients waited for replies that never came: %s", (kind) => {
-  expect(explain(createRun(130, { findings: [{ kind, severity: "warning" }] }), 400)).toBe("");
+  expect(explain(createRun(130, { findings: [{ kind }] }), 400)).toBe("");
 });
 
 it.each(["late-reply", "duplicate-in-read"] as const)(
   "still calls a node slow beside the warning %s",
   (kind) => {
-    const run = createRun(130, { findings: [{ kind, severity: "warning" }] });
+    const run = createRun(130, { findings: [{ kind }] });
     expect(explain(run, 400)).toContain(render(missedRate));
   },
 );

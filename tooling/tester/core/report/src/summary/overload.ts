@@ -15,8 +15,9 @@ import { diagnoseOverload, diagnoseSlowStart, type Finding, type Phrase } from "
 import { describeSuspension, type MachineLoad, type RunResult } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
 
-export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "results" | "run" | "machineLoad"> {
-  readonly findings?: readonly Pick<Finding, "kind" | "severity" | "traits" | "node" | "at">[];
+export interface MeasuredRun
+  extends Pick<RunResult, "header" | "valid" | "results" | "run" | "machineLoad" | "listAnomalies"> {
+  readonly findings?: readonly Pick<Finding, "kind" | "traits">[];
 }
 
 export function explainOverload(measured: MeasuredRun, clientLatencies: Latencies | null): readonly Phrase[] {
@@ -34,13 +35,13 @@ export function explainSlowStart(machineLoad: MachineLoad | null): readonly Phra
 }
 
 function findExcusingWait(measured: MeasuredRun): Wait | null {
-  const { header, valid, results, run, machineLoad, findings = [] } = measured;
+  const { header, valid, results, machineLoad } = measured;
   if (machineLoad === null) return null;
   const metrics = readReportedMetrics(results);
   const parts = valid === true ? matchParts(header).map(withoutTargets) : [];
   const misses = parts.map((part) => gradeRun(part, valid, metrics).missed);
   if (misses.every((missed) => missed.length === 0))
-    return examineLoad(machineLoad, { valid, run, findings }).excusingWait ?? null;
+    return examineLoad(machineLoad, measured).excusingWait ?? null;
   const waits = misses.map((missed) => excuseMisses(machineLoad, missed, metrics));
   return waits.find((wait) => wait !== null) ?? null;
 }

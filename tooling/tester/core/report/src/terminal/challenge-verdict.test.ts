@@ -28,6 +28,7 @@ function createRun(
     },
     run: new TraceBuilder().run(),
     machineLoad: null,
+    listAnomalies: () => [],
     ...overrides,
   };
 }

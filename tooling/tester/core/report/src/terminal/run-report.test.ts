@@ -12,6 +12,7 @@ function createHeader(options: string): TraceHeader {
 
 const run: RunResult = {
   countServerBytes: () => 0,
+  listAnomalies: () => [],
   header: createHeader("-w echo --node-count 1"),
   valid: true,
   results: {

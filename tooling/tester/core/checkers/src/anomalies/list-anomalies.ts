@@ -1,0 +1,156 @@
+/** Lists the anomalies of a judged run, from the checkers' analyses and the trace. */
+
+import {
+  type ClientRequest,
+  findLastExchange,
+  type NodeFault,
+  type NodeFaultEvent,
+  type Run,
+  typeOf,
+} from "@gossip-glomers/trace";
+import { findMalformedRequests } from "@gossip-glomers/trace/service-requests";
+import { findUnrequestedReplyType } from "../node-faults/late-reply.ts";
+import { findMissingReplies, mayLackReply } from "../node-faults/missing-replies.ts";
+import { isTimeout } from "../node-faults/timeout.ts";
+import { findWorkingType, hasAnsweredOnlyInit, isUnansweredType } from "../node-faults/unanswered-types.ts";
+import type { PartVerdict, RunVerdict } from "../results/judge.ts";
+import { hasFlood } from "../storm/storm.ts";
+import { ANOMALY_KINDS, type Anomaly, type AnomalyKind } from "./anomaly.ts";
+import { classifyWorkload } from "./classify-workload.ts";
+
+const KINDS_BY_FAULT: { readonly [fault in NodeFault["fault"]]?: AnomalyKind } = {
+  deadlock: "deadlock",
+  exited: "exit",
+  "broken-invariant": "wrong-answer",
+  "data-race": "data-race",
+  "not-json": "bad-output",
+  "malformed-message": "bad-output",
+  "unknown-address": "bad-output",
+  "unterminated-reply": "bad-output",
+  "late-reply": "late-reply",
+};
+
+/** These fail no run by themselves. But they are certainly mistakes, so they count once a run has failed. */
+const CERTAIN_MISTAKES: readonly AnomalyKind[] = ["deadlock", "exit", "bad-output", "unanswered-type"];
+
+/**
+ * Returns the reasons for the verdict in the order of `ANOMALY_KINDS`, followed by the tolerated anomalies.
+ *
+ * @param isCutShort - whether the run was stopped before its end
+ */
+export function listAnomalies(run: Run, verdict: RunVerdict, isCutShort = false): readonly Anomaly[] {
+  const parts = [verdict.nodeFaults, ...verdict.parts.values()];
+  const anomalies = [
+    ...parts.flatMap((part) => classifyPart(run, part, isCutShort)),
+    ...classifyMissingReplies(run, verdict),
+    ...findMalformedRequests(run).map(
+      ({ request }): Anomaly => ({ kind: "bad-output", isTolerated: true, at: request.at }),
+    ),
+  ];
+  const hasFailed = anomalies.some(({ isTolerated }) => !isTolerated);
+  return anomalies
+    .map((each) =>
+      hasFailed && CERTAIN_MISTAKES.includes(each.kind) ? { ...each, isTolerated: false } : each,
+    )
+    .sort((a, b) => rank(a) - rank(b));
+}
+
+function rank({ kind, isTolerated }: Anomaly): number {
+  return ANOMALY_KINDS.indexOf(kind) + (isTolerated ? ANOMALY_KINDS.length : 0);
+}
+
+function classifyPart(run: Run, { valid, analysis }: PartVerdict, isCutShort: boolean): readonly Anomaly[] {
+  if (analysis === null) return [];
+  if (analysis.kind === "node-faults")
+    return analysis.faults.flatMap((event) => classifyFault(run, event, !analysis.errors.has(event)));
+  if (analysis.kind === "exceptions") {
+    const hasTimeout = analysis.operations.some((op) => isTimeout(run, op));
+    return hasTimeout ? [{ kind: "unanswered-request", isTolerated: true }] : [];
+  }
+  if (valid === true) return [];
+  switch (analysis.kind) {
+    case "stats":
+      return [{ kind: "never-ok", isTolerated: valid !== false }];
+    case "availability":
+      return [{ kind: "low-availability" }];
+    case "mistakes":
+      return [...analysis.mistakes].map(([mistake, at]) => {
+        const isLogged = mistake === "failed-assertion" || mistake === "logged-data-race";
+        return { kind: isLogged ? "wrong-answer" : "bad-output", at };
+      });
+    case "final-phase": {
+      const open = analysis.open.map(
+        ({ node, last, omission }): Anomaly =>
+          omission === undefined
+            ? { kind: "no-final-answer", node, at: last.completion.time }
+            : { kind: "missing-update" },
+      );
+      return analysis.disagreement === null ? open : [...open, { kind: "missing-update" }];
+    }
+    case "malformed-operation":
+      return [{ kind: "wrong-answer", at: analysis.error.operation.time }];
+    case "model-error":
+      return [{ kind: "undecided" }];
+    default:
+      return classifyWorkload(analysis, valid, isCutShort);
+  }
+}
+
+function classifyFault(run: Run, event: NodeFaultEvent, isTolerated: boolean): readonly Anomaly[] {
+  const { node, at, fault } = event;
+  // A reply to a client that never asked is misaddressed rather than late.
+  const kind = findUnrequestedReplyType(run, event) === null ? KINDS_BY_FAULT[fault.fault] : "bad-output";
+  return kind === undefined ? [] : [{ kind, isTolerated, node, at }];
+}
+
+function classifyMissingReplies(run: Run, verdict: RunVerdict): readonly Anomaly[] {
+  if (!run.history.some((op) => mayLackReply(run, op))) return [];
+  const { analysis } = verdict.nodeFaults;
+  const lateness = analysis?.kind === "node-faults" ? analysis.lateness : 0;
+  const { silences, skipped } = findMissingReplies(run, lateness, listWaitingRequests(run, verdict));
+  const failingRequests = listFailingRequests(run, verdict);
+
+  function classify(kind: AnomalyKind, requests: readonly ClientRequest[]): readonly Anomaly[] {
+    const [first] = requests;
+    if (first === undefined) return [];
+    const { node, at } = first;
+    const isTolerated = !requests.some(({ request }) => failingRequests.has(request.id));
+    const anomaly = { kind, isTolerated, node, at };
+    return lacksHandler(run, first) ? [anomaly, { ...anomaly, kind: "unanswered-type" }] : [anomaly];
+  }
+  // A node in a storm may still be working through its backlog, so it has not stopped replying.
+  const silenceKind = silences.length > 0 && hasFlood(run) ? "unanswered-request" : "silence";
+  const inTimeOrder = silences.toSorted((a, b) => a.first.at - b.first.at);
+  return [
+    ...inTimeOrder.flatMap(({ requests }) => classify(silenceKind, requests)),
+    ...skipped.flatMap((request) => classify("unanswered-request", [request])),
+  ];
+}
+
+/**
+ * Returns the ids of requests that may legitimately block according to the workload's model. An example is a
+ * request for a held lock.
+ */
+export function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<number> {
+  const analysis = verdict.parts.get("workload")?.analysis;
+  const keys = analysis?.kind === "specification" ? analysis.keys : [];
+  const invocations = keys.flatMap(({ listWaiting }) => listWaiting?.() ?? []);
+  return new Set(invocations.flatMap(({ index }) => run.operationEvents.get(index)?.request ?? []));
+}
+
+/**
+ * Returns the id of the first request of each type that failed the run by never succeeding. If the node is to
+ * blame for not answering that request, an injected fault does not explain the failure.
+ */
+function listFailingRequests(run: Run, { parts }: RunVerdict): ReadonlySet<number> {
+  const { valid, analysis } = parts.get("stats") ?? {};
+  if (valid !== false || analysis?.kind !== "stats") return new Set();
+  const failures = [...analysis.neverOk.values()].flatMap(({ first }) => first ?? []);
+  return new Set(failures.flatMap((op) => findLastExchange(run, op).request?.id ?? []));
+}
+
+function lacksHandler(run: Run, { node, request }: ClientRequest): boolean {
+  const type = typeOf(request);
+  if (!isUnansweredType(run, type)) return false;
+  return findWorkingType(run, type) !== undefined || hasAnsweredOnlyInit(run, node);
+}
