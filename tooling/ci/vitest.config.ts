@@ -1,6 +1,6 @@
+import { createCliEnvironment } from "@gossip-glomers/cli/testing/vitest-config";
 import { DurationsReporter } from "@gossip-glomers/config/durations";
 import { preset, selectTier, type TierSettings } from "@gossip-glomers/config/vitest";
-import { pathWithPython } from "@gossip-glomers/python/testing/python";
 import { defineConfig } from "vitest/config";
 
 const DOCUMENT_TESTS = "test/*-in-documents.slow.test.ts";
@@ -29,5 +29,5 @@ function withOwnDurationsFile(tier: TierSettings, mode: string): TierSettings {
 
 export default defineConfig(({ mode }) => {
   const tier = selectTests(mode);
-  return { ...preset, test: { ...preset.test, ...tier, env: { ...tier.env, PATH: pathWithPython() } } };
+  return { ...preset, test: { ...preset.test, ...tier, env: { ...tier.env, ...createCliEnvironment() } } };
 });

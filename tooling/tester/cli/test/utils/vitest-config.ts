@@ -9,6 +9,11 @@ import type { ViteUserConfig } from "vitest/config";
 /** The CLI's source starts its threads and its launcher from the bundle. */
 const BUNDLE_URL = new URL("../../dist/", import.meta.url).href;
 
+/** Returns the environment variables that the CLI needs to run in a test's own process. */
+export function createCliEnvironment(): Record<string, string> {
+  return { PATH: pathWithPython(), GLOMERS_TEST_BUNDLE_URL: BUNDLE_URL };
+}
+
 export function configureCliTests(mode: string): ViteUserConfig {
   const tier = selectTier(mode);
   return {
@@ -18,7 +23,7 @@ export function configureCliTests(mode: string): ViteUserConfig {
     test: {
       ...preset.test,
       ...tier,
-      env: { ...tier.env, PATH: pathWithPython(), GLOMERS_TEST_BUNDLE_URL: BUNDLE_URL },
+      env: { ...tier.env, ...createCliEnvironment() },
       // Use all cores for long tests, because the CLI has most of them, and they finish last.
       maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
       pool: "forks",
