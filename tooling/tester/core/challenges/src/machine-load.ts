@@ -5,6 +5,12 @@
  *
  * Overload is the measured time in which the tester could not keep up with the nodes' messages. It too
  * excuses only lateness.
+ *
+ * The checkers classify each failure (`anomaly.ts`). This file and the retry rules read those classes, never
+ * a report's findings. Load can explain a late or missing reply or update even if the node logged a stack
+ * trace, because a correct node may log one after its own timeout. It cannot explain a type of request that
+ * never gets a reply while other types do. On Maelstrom, it can also explain a node that stops replying for
+ * good, because Maelstrom ignores a node after one late reply.
  */
 import { type Anomaly, type AnomalyKind, provesBug } from "@gossip-glomers/checkers";
 import type { RunResult } from "@gossip-glomers/engine/data";

@@ -4,8 +4,8 @@
  *
  * 1. Real I/O: did a node wait for something outside the simulation? This comes first, because it can withdraw
  *    the verdict.
- * 2. Source lines: which line sent each message? This may replace the findings, so it precedes the
- *    experiments.
+ * 2. Source lines: which line sent each message? In JavaScript and Rust, finding out is too slow for the first
+ *    run. This may replace the findings, so it precedes the experiments.
  * 3. Experiments: does the failure need the faults, or preemption? The answers amend the first finding. The
  *    findings are now final, so we store the run before the remaining reruns.
  * 4. Code: which lines did the handlers in the first finding execute?

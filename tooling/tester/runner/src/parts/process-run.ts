@@ -1,4 +1,16 @@
-/** Runs a program as a real process, to confirm a pass from virtual time. We call this the *process run*. */
+/**
+ * Runs a program as a real process, to confirm a pass from virtual time. We call this the *process run*.
+ *
+ * The rules of `table.ts` for real time apply, with three additions:
+ *
+ * - The first attempt gets a small copy of the user's files. If it fails, the second gets a large one. If
+ *   that fails too, `uncopied-files.ts` decides whether an omitted file can explain the failure.
+ * - Even a brief delay can trigger a node's own RPC timeouts. So a failure that a delay could explain fails
+ *   the part only if it recurs when the test runs alone, and no wait for a processor exceeded 25 ms. If it
+ *   recurs after a longer wait, the part is not judged (`real-time-signs.ts`).
+ * - Before a repeat with the full recovery period, we run the same test in virtual time, which is quicker. If
+ *   the processes did no worse than the simulated nodes, they only need more time, and pass (`lag.ts`).
+ */
 import { basename } from "node:path";
 import {
   type Conditions,

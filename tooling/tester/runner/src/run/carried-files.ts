@@ -4,6 +4,9 @@
  *
  * A new cluster reads a state file, but only writes a log. We detect the read from the file's access time.
  * Even under `relatime`, the first read after a write updates that time.
+ *
+ * We look only in the program's folder and the temporary folder. If there are several nodes, the path must
+ * contain a node ID. On a file system that records no access times, we find nothing.
  */
 import { closeSync, fstatSync, lstatSync, openSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,9 @@
 /**
  * Measures how long this process and the nodes wait for a CPU during a real-time run.
  * `challenges/src/machine-load.ts` decides which failures those waits can explain.
+ *
+ * Linux reports the waiting time of every thread in a node's process tree. Where that figure is unavailable,
+ * we measure how late our own timers fire.
  */
 import { availableParallelism, cpus } from "node:os";
 import { performance } from "node:perf_hooks";

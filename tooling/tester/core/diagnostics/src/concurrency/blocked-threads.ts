@@ -1,4 +1,10 @@
-/** Helps explain why a node stopped sending. Reports where its threads were blocked at the end of the run. */
+/**
+ * Helps explain why a node stopped sending. Reports where its threads were blocked at the end of the run.
+ *
+ * If a Go node never sent a value, or every copy was lost, the report names a line where goroutines had been
+ * blocked for 5 s. Channel sends, mutexes and calls count as blocking. A goroutine that waits to receive
+ * counts as idle.
+ */
 import type { Run, ThreadWait } from "@gossip-glomers/trace";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { describeWaiters, listStuckRequests, listWaits } from "./blocked-handler.ts";

@@ -8,6 +8,8 @@
  *
  * In virtual time, the library passes each exception to the host as structured data. For a real process,
  * this module parses callback errors from the log instead.
+ *
+ * The host attaches the structured data to the exception's first log line (`exception-log.ts`).
  */
 import {
   groupBy,

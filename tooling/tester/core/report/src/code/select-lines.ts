@@ -9,6 +9,17 @@
  *
  * Invariants: the execution of the diagram's marked step is listed. So is the last write before the
  * wrong read, and before any other listed read whose value differs from the listed write above it.
+ *
+ * Particular failures add lines:
+ *
+ * - A failed write that was read is listed up to its error reply (`failed-write.ts`).
+ * - For a wrong total, the listing includes the last merge that lowered a count (the host's `damage.ts`).
+ * - If the wrong read is listed, so is the write that it returned, unless that write only added to a
+ *   collection or a sum (the host's `last-writes.ts`).
+ * - If a handler stopped a value's resending, the path ends there (the host's `resends.ts`).
+ *
+ * The path matches state by name. The searches for the last write and for interference match it by object and
+ * key.
  */
 import { type Finding, listThrowingLines, type StoryView } from "@gossip-glomers/diagnostics";
 import { type ExecutedLine, type Execution, type Run, type RunCode, typeOf } from "@gossip-glomers/trace";

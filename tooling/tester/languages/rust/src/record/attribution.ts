@@ -5,6 +5,9 @@
  * threads, such as a main loop or tokio workers, are *shared*. They take work from queues that we cannot see,
  * so we attribute their work by *turn*. A turn lasts until all threads block. If a single message or timer
  * started the turn, all shared work belongs to that *cause*.
+ *
+ * While a thread is preempted, the node may handle other messages. The report names the preempted line only
+ * if one of those messages is related to the failure.
  */
 
 import type { Draft } from "@gossip-glomers/host/record/drafts";
