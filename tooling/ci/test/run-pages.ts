@@ -11,6 +11,7 @@ import { tmpdir } from "node:os";
 import { join, relative, sep } from "node:path";
 import { CHECKER_CORPUS } from "@gossip-glomers/checkers/testing";
 import { canTest } from "@gossip-glomers/cli/testing/languages";
+import { isSupported as canTestRust } from "@gossip-glomers/cli/testing/rust-programs";
 import { skipPagesOfValidRuns } from "@gossip-glomers/cli/testing/skip-pages";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { listSolutions } from "@gossip-glomers/release/published";
@@ -170,6 +171,7 @@ export function testPages(tasks: readonly string[], project: Project): void {
       const lines = page.steps.flatMap(({ commands }) => commands);
       skip(!hasGo && lines.some((line) => line.includes("--lang go")));
       skip(!hasPython && lines.some((line) => line.includes("--lang python")));
+      skip(!canTestRust && lines.some((line) => line.startsWith("cargo ")));
       // A write-up makes many official tests, and shows only their figures.
       if (page.path.startsWith("packages/")) skipPagesOfValidRuns();
       const problems = await checkPage(page, project);

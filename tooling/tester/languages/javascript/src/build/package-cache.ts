@@ -1,5 +1,6 @@
 /**
- * Keeps the compiled files of dependencies between commands, in one cache entry per package.
+ * Keeps the compiled files of dependencies between commands, in one cache entry per package. The cache
+ * holds up to 128 MiB.
  *
  * Every build still resolves each import and reads each file, as Node does. A compiled file is reused only if
  * its source has the same hash. Nothing relies on versions or timestamps, so there is nothing to invalidate.

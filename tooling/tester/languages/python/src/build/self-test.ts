@@ -1,4 +1,4 @@
-/** Tests the runner with a program's interpreter. */
+/** Tests the runner with a program's interpreter. A pass is cached until either of them changes. */
 import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { BuildCache, findCacheFolder } from "@gossip-glomers/host/build/build-cache";

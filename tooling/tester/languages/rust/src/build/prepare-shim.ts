@@ -2,6 +2,9 @@
  * Compiles the shim and the hooks with the user's rustc, and tests them. Results are cached, keyed by source
  * code and compiler. Each compiled file is created atomically and never changes, so concurrent commands need
  * no lock.
+ *
+ * The hooks depend on two LLVM passes that Rust does not officially support, so they have their own
+ * self-test. A compiler that fails only that test still gets virtual time, without the hooks.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";

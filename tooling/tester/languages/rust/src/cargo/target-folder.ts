@@ -1,6 +1,7 @@
 /**
  * Keeps a target folder for each workspace in the user's cache. In a shared folder, Cargo would confuse
- * crates with the same name.
+ * crates with the same name. A folder is deleted once its workspace is gone, or has not been built for
+ * 30 days.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";

@@ -1,6 +1,7 @@
 /**
  * Writes a rustc wrapper script that adds flags for the workspace's crates. Setting `RUSTFLAGS` would
- * override the user's flags, and affect dependencies too.
+ * override the user's flags, and affect dependencies too. Generic and inlined code from dependencies still
+ * gets hooks, because it is compiled as part of the workspace's crates.
  */
 
 import { createHash } from "node:crypto";
