@@ -1,6 +1,9 @@
 /**
  * Finds the `maelstrom test` commands in the user's files, which show which program solves which part. Only
  * parses them: nothing here runs a command or asks a shell to expand a variable.
+ *
+ * A command is a line with `-w` and `--bin` in a Makefile, justfile, script, `package.json`, workflow or
+ * README. Its options identify the part.
  */
 import { basename, dirname, join, normalize } from "node:path";
 import { getOfficialOptions, PARTS } from "@gossip-glomers/challenges";
