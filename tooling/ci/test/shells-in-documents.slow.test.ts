@@ -12,8 +12,8 @@ import { runProgram } from "./run-program.ts";
 import { listShellBlocks } from "./samples.ts";
 
 const PROGRAMS =
-  `./glomers ./maelstrom bash cat cd chmod cp cut find gh git glomers go grep gzip head jq mkdir node npm npx
-  maelstrom mv my-node/node.py pnpm rm sed seq tail`.split(/\s+/);
+  `./glomers ./maelstrom bash cargo cat cd chmod cp cut find gh git glomers go grep gzip head jq mkdir node
+  npm npx maelstrom mv my-node/node.py pnpm rm sed seq tail`.split(/\s+/);
 
 /**
  * These files must exist, because the docs use them in redirections or globs, which the shell resolves
@@ -21,10 +21,13 @@ const PROGRAMS =
  */
 const EXISTING_FILES = [
   "Counter/test.sh",
+  "gossip/node.mjs",
   "gossip-glomers-protocol-0.tgz",
+  "ids/src/main.rs",
   "PORCUPINE/test_data/kv/history",
   "my-raft/leader.ts",
   "packages/protocol/examples/raft/main.ts",
+  "shell/node.mjs",
   "store/latest/wrong.jsonl",
 ];
 
