@@ -1,4 +1,4 @@
-import type { DatumRecord } from "@gossip-glomers/trace";
+import type { DatumRecord, Operation } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { countDeclaredErrors, describeOperations, describeSuccess } from "./run-summary.ts";
 
@@ -30,6 +30,17 @@ test("does not count declared errors against the operations that succeeded", () 
   };
   expect(countDeclaredErrors(results)).toBe(32);
   expect(describeOperations(results)).toBe("60 of 102 operations returned ok");
+});
+
+test("counts an unfinished operation, but not a finished one that the results omit, as in the final phase", () => {
+  const results = createResults({ valid: true, crashes: 0 });
+  const invocation: Operation = { index: 0, time: 0, type: "invoke", process: 0, f: "read", value: null };
+  const history = Array.from({ length: 8 }, (): Operation[] => [
+    invocation,
+    { ...invocation, type: "ok" },
+  ]).flat();
+  expect(describeOperations(results, history)).toBe("all 5 operations succeeded");
+  expect(describeOperations(results, [...history, invocation])).toBe("5 of 6 operations succeeded");
 });
 
 test("does not count the planned crashes of clients as operations", () => {

@@ -88,7 +88,7 @@ export function countDeclaredErrors(results: DatumRecord): number {
  */
 export function describeOperations(results: DatumRecord, history: readonly Operation[] = []): string {
   const { total: completed, ok } = countOperations(results);
-  const total = Math.max(completed, countInvocations(history));
+  const total = completed + countUnfinished(history);
   if (total === 0) return "no operation of this workload was found";
   // Avoid the word "succeeded" in two cases. In an invalid run, some `ok` replies were wrong. In a run with
   // declared errors, some error replies were correct.
@@ -99,12 +99,13 @@ export function describeOperations(results: DatumRecord, history: readonly Opera
   return `${share} ${pluralize(total, "operation")} ${verb}`;
 }
 
-function countInvocations(history: readonly Operation[]): number {
+function countUnfinished(history: readonly Operation[]): number {
   let count = 0;
   for (const op of history) {
-    if (op.type === "invoke" && op.process !== "nemesis" && op.f !== "crash") count++;
+    if (op.process !== "nemesis" && op.f !== "crash") count += op.type === "invoke" ? 1 : -1;
   }
-  return count;
+  // A history from another tool may list completions without their invocations.
+  return Math.max(0, count);
 }
 
 interface RunShape {
