@@ -31,3 +31,15 @@ test("a sweep has no verdict if every run is empty", async () => {
   expect(code).toBe(exitCode.unknown);
   expect(out).toContain("0 valid, 0 invalid, 8 unknown.");
 });
+
+test("a sweep fails if a run misses --availability, even if one type of request never succeeds", async () => {
+  const refusing = SET.replace("void messages.push(message)", '{ throw new RpcError(11, "no"); }').replace(
+    "{ broadcast }",
+    "{ broadcast, RpcError }",
+  );
+  const flags = "--rate 10 --availability total --no-final-phase --budget 0";
+  const project = createLibraryProject({ "set.js": refusing });
+  const { code, out } = await glomers(project, ...`${SWEEP} ${flags}`.split(" "));
+  expect(code).toBe(exitCode.invalid);
+  expect(out).not.toMatch(/\d unavailable/);
+});

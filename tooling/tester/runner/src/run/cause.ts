@@ -12,7 +12,10 @@ import { hasFaults } from "@gossip-glomers/trace";
 /** A run with fewer successful operations than this may be inconclusive purely by chance. */
 const MIN_SUCCESSES = 50;
 
-/** An injected fault can cause these by making a correct node unavailable. */
+/**
+ * An injected fault can cause these by making a correct node unavailable. A missed `--availability` is not among
+ * them, because the user has stated how much unavailability is acceptable.
+ */
 const UNAVAILABILITY: readonly AnomalyKind[] = ["never-ok", "nothing-checked", "silence", "unanswered-type"];
 
 /**
@@ -36,8 +39,6 @@ function countsAsFailure(outcome: UnexplainedOutcome, hadFaults: boolean): boole
   const { valid, listAnomalies } = outcome.judged;
   const reasons = new Set(listAnomalies().flatMap(({ kind, isTolerated }) => (isTolerated ? [] : kind)));
   if (reasons.size === 0) return valid === false;
-  // A missed `--availability` counts by itself. Beside another reason, it only repeats that one.
-  if (reasons.size > 1) reasons.delete("low-availability");
   if (!hadFaults || [...reasons].some((kind) => !UNAVAILABILITY.includes(kind))) return true;
   // A fault can make one type of operation fail throughout. It explains the rest only if few operations succeeded.
   const areOnlyFailures = reasons.has("never-ok") && !reasons.has("silence");

@@ -140,8 +140,11 @@ function findTimeOfFailure(outcome: UnexplainedOutcome): Nanoseconds {
   const exit = outcome.events.find((event) => event.kind === "fault" && event.fault.fault === "exited");
   if (exit !== undefined) return exit.at;
   if (outcome.kind === "crashed") return outcome.events.at(-1)?.at ?? 0;
-  const bugs = outcome.judged.listAnomalies().filter(provesBug);
-  return bugs.reduce((first, { at = first }) => Math.min(first, at), Number.POSITIVE_INFINITY);
+  let earliest = Number.POSITIVE_INFINITY;
+  for (const { at } of outcome.judged.listAnomalies().filter(provesBug)) {
+    if (at !== undefined) earliest = Math.min(earliest, at);
+  }
+  return earliest;
 }
 
 /**
