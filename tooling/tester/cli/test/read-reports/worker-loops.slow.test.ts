@@ -242,7 +242,9 @@ test.skipIf(!hasGo)(
     const { out, passages, marked } = await report("queue-per-peer.go", ["challenges", "3b", "--virtual"]);
     // The peer that misses the value depends on the version of Go.
     const peer = /▶ .* sends "batch" to (n\d)/.exec(out)?.[1];
-    const removal = new RegExp(`peer = "${peer}"\\ndelete\\(todo.*\\(was \\{"${peer}":\\[\\d`);
+    // The line is cut at the terminal's width, so the old value may end before that peer's entry.
+    const change = `todo = \\{(?:(?!"${peer}").)*\\} \\(was \\{"n\\d":\\[\\d`;
+    const removal = new RegExp(`peer = "${peer}"\\ndelete\\(todo.*${change}`);
     expect(passages, out).toContainEqual(expect.stringMatching(removal));
     expect(passages.at(-1), out).toContain(`→ ${peer} batch`);
     expect(marked, out).toEqual([]);
