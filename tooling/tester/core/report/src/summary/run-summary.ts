@@ -88,7 +88,7 @@ export function countDeclaredErrors(results: DatumRecord): number {
  */
 export function describeOperations(results: DatumRecord, history: readonly Operation[] = []): string {
   const { total: completed, ok } = countOperations(results);
-  const total = completed + countUnfinished(history);
+  const total = Math.max(completed, countInvocations(history, completed));
   if (total === 0) return "no operation of this workload was found";
   // Avoid the word "succeeded" in two cases. In an invalid run, some `ok` replies were wrong. In a run with
   // declared errors, some error replies were correct.
@@ -99,13 +99,16 @@ export function describeOperations(results: DatumRecord, history: readonly Opera
   return `${share} ${pluralize(total, "operation")} ${verb}`;
 }
 
-function countUnfinished(history: readonly Operation[]): number {
-  let count = 0;
+/** Counts the history's operations, except for completed ones that the results omit, as in the final phase. */
+function countInvocations(history: readonly Operation[], countedCompletions: number): number {
+  let invocations = 0;
+  let completions = 0;
   for (const op of history) {
-    if (op.process !== "nemesis" && op.f !== "crash") count += op.type === "invoke" ? 1 : -1;
+    if (op.process === "nemesis" || op.f === "crash") continue;
+    if (op.type === "invoke") invocations++;
+    else completions++;
   }
-  // A history from another tool may list completions without their invocations.
-  return Math.max(0, count);
+  return invocations - Math.max(0, completions - countedCompletions);
 }
 
 interface RunShape {
