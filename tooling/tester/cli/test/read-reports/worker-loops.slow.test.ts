@@ -13,13 +13,18 @@ const hasPython = findPythonOrWarn() !== null;
 
 const LANGUAGES: Readonly<Record<string, string>> = { ".py": "python", ".go": "go" };
 
-async function report(file: string, args: readonly string[], edit = (source: string) => source) {
+async function report(
+  file: string,
+  args: readonly string[],
+  edit = (source: string) => source,
+  run = glomersAtSmallTerminal,
+) {
   const parent = createProject({});
   const folder = join(parent, "node");
   await glomers(parent, "new", "node", "--lang", LANGUAGES[extname(file)] ?? "js", "--empty");
   const entry = `main${extname(file)}`;
   writeFileSync(join(folder, entry), edit(readFileSync(fixture(`listings/${file}`), "utf8")));
-  const { code, out } = await glomersAtSmallTerminal(folder, ...args, "--module", entry, "--seed", "1");
+  const { code, out } = await run(folder, ...args, "--module", entry, "--seed", "1");
   expect(code, out).toBe(1);
   expect(findFalseListings(out, folder), out).toEqual([]);
   const rows = parseListing(out);
@@ -239,12 +244,12 @@ test.skipIf(!hasGo)(
   "the turn that removed a value from one peer's queue is listed, and no later turn",
   { timeout: GO_BUILD_TIMEOUT_MS },
   async () => {
-    const { out, passages, marked } = await report("queue-per-peer.go", ["challenges", "3b", "--virtual"]);
+    // A small terminal would cut the old value before the last peers' entries.
+    const args = ["challenges", "3b", "--virtual"];
+    const { out, passages, marked } = await report("queue-per-peer.go", args, undefined, glomers);
     // The peer that misses the value depends on the version of Go.
     const peer = /▶ .* sends "batch" to (n\d)/.exec(out)?.[1];
-    // The line is cut at the terminal's width, so the old value may end before that peer's entry.
-    const change = `todo = \\{(?:(?!"${peer}").)*\\} \\(was \\{"n\\d":\\[\\d`;
-    const removal = new RegExp(`peer = "${peer}"\\ndelete\\(todo.*${change}`);
+    const removal = new RegExp(`peer = "${peer}"\\ndelete\\(todo.*\\(was \\{.*"${peer}":\\[\\d`);
     expect(passages, out).toContainEqual(expect.stringMatching(removal));
     expect(passages.at(-1), out).toContain(`→ ${peer} batch`);
     expect(marked, out).toEqual([]);
