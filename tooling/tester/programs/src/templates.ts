@@ -23,7 +23,7 @@ export interface Language {
   readonly buildCommand: string | null;
   /** Null if the template has no unit test. */
   readonly unitTestCommand: string | null;
-  /** What to pass to `--module`. Null if the language cannot run in virtual time. */
+  /** The value for `--module`. Null if the language cannot run in virtual time. */
   readonly module: string | null;
 }
 

@@ -1,4 +1,4 @@
-/** What a language's `worker.ts` returns: a program that is ready to run in this thread. */
+/** A program that is ready to run in this thread. Each language's `worker.ts` creates one. */
 import type { CreateEnvironment, RealTimeNeed, TestOptions } from "@gossip-glomers/engine";
 import type { SavedFile } from "@gossip-glomers/trace";
 import { isFolder } from "@gossip-glomers/trace/file-system";

@@ -21,7 +21,7 @@ const MAX_SMALL_RUN_EVENTS = 2_000;
 export interface SourceLineOptions {
   /** The limits that stopped the run, if any. The repeat must stop at the same place. */
   readonly limits?: Pick<RunControls, "maxMessages" | "budget">;
-  /** What the report cites besides the run's own findings. The repeat may stop after the last cited message. */
+  /** Further citations, besides the run's own findings. The repeat may stop after the last cited message. */
   readonly cited?: readonly Finding[] | "any message";
 }
 
