@@ -187,6 +187,26 @@ describe("Node's API", () => {
     expect([code, out + err]).toEqual([0, expect.stringMatching(/^VALID/)]);
   });
 
+  it("a node that blocks on stdin can loop on the clock, and reads the same times as one that does not", async () => {
+    const answer = `import fs from "node:fs";
+      function answer(line) {
+        if (line.includes('"init"')) for (const end = Date.now() + 100; Date.now() < end; );
+        console.error(process.hrtime.bigint(), process.hrtime.bigint(), Date.now());
+        console.log(reply(JSON.parse(line)));
+      }
+      ${REPLY}`;
+    const directory = writeFiles({
+      "events.mjs": `${answer} process.stdin.on("data", (chunk) => answer(String(chunk)));`,
+      "blocking.mjs": `${answer} for (const bytes = Buffer.alloc(999); ; ) answer(bytes.toString("utf8", 0, fs.readSync(0, bytes)));`,
+    });
+    const skew = ["--at", "0.5-1.5s clock n0 +3s +10%"];
+    const expected = await runEcho(directory, "events.mjs", ...skew);
+    const { code, out, err, logs } = await runEcho(directory, "blocking.mjs", ...skew);
+    expect([code, out + err]).toEqual([0, expect.stringMatching(/^VALID/)]);
+    expect(logs.length).toBeGreaterThan(3);
+    expect(logs).toEqual(expected.logs);
+  });
+
   it.each<[when: string, script: readonly string[]]>([
     ["at one instant", []],
     ["during a pause", ["--at", "0.4-0.8s pause n0"]],

@@ -35,7 +35,7 @@ export {
 export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
 export { LineSplitter } from "./host/process/line-splitter.ts";
 export { DEFAULT_RATE_LIMIT, RateLimiter } from "./host/process/rate-limiter.ts";
-export { toUnixMs, WallClocks, type WallTime } from "./host/wall-time.ts";
+export { toUnixMs, toWallTime, type WallClock, WallClocks } from "./host/wall-time.ts";
 export type { Envelope } from "./network/message.ts";
 export type { SimulatedNetwork } from "./network/simulated-network.ts";
 export { Random } from "./random/random.ts";

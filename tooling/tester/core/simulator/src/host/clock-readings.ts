@@ -11,10 +11,10 @@ import type { Clock } from "../clock/clock.ts";
 const CLOCK_READING_NS = 41;
 
 export class ClockReadings {
-  readonly #clock: Clock;
+  readonly #clock: Pick<Clock, "now">;
   #latest: Nanoseconds = 0;
 
-  constructor(clock: Clock) {
+  constructor(clock: Pick<Clock, "now">) {
     this.#clock = clock;
   }
 

@@ -14,7 +14,7 @@ import type {
   SimulatedProcess,
   SimulatedSystem,
 } from "@gossip-glomers/host/simulation/simulated-process";
-import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
+import { type Random, type Scheduled, toWallTime } from "@gossip-glomers/simulator/host";
 import { NS_PER_MS, NS_PER_SECOND } from "@gossip-glomers/trace";
 import type { GoProgram } from "../program.ts";
 import { writeCommandLine } from "./command-line.ts";
@@ -290,7 +290,7 @@ class GoInstance implements SimulatedProcess, GoProcess {
       "runtime.walltime": (sp) => {
         system.noteWallReading();
         this.#lastReading = system.readClock();
-        const [wholeMs, remainder] = system.toWallTime(this.#lastReading);
+        const [wholeMs, remainder] = toWallTime(system.getWallClock(), this.#lastReading);
         memory.writeInt64(wordAt(sp, 0), Math.floor(wholeMs / 1_000));
         memory.writeUint32(wordAt(sp, 1), (wholeMs % 1_000) * NS_PER_MS + remainder);
       },

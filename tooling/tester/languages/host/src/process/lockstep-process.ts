@@ -6,7 +6,7 @@
  * Nothing here knows the program's language. `protocol.ts` says what a runner must do.
  */
 import { StringDecoder } from "node:string_decoder";
-import type { Scheduled } from "@gossip-glomers/simulator/host";
+import { type Scheduled, toWallTime } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds } from "@gossip-glomers/trace";
 import { toUserPath } from "../files/read-sources.ts";
 import type { Chunk, SimulatedProcess, SimulatedSystem } from "../simulation/simulated-process.ts";
@@ -60,7 +60,7 @@ export class LockstepProcess implements SimulatedProcess {
     this.#options.core.noteTurn();
     const pause = this.#options.instrumentation.beginTurn(chunk);
     const now = system.readClock();
-    const [wallMs, wallNs] = system.toWallTime(now);
+    const [wallMs, wallNs] = toWallTime(system.getWallClock(), now);
     const head = `turn ${now} ${wallMs} ${Math.round(wallNs)} ${pause?.steps ?? -1} ${pause?.pauseMs ?? 0}`;
     const { clock, wakeAt } = this.#request(head, chunk.text);
     system.noteReading(clock);

@@ -6,7 +6,7 @@
  * function of the seed.
  */
 
-import type { ExceptionLog, Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
+import type { ExceptionLog, Random, Scheduled, WallClock } from "@gossip-glomers/simulator/host";
 import type { Nanoseconds, NodeFault, Preemption, SourceLocation, TimerOrigin } from "@gossip-glomers/trace";
 import type { ProcessFiles } from "./process-files.ts";
 
@@ -24,8 +24,6 @@ export interface SimulatedSystem {
    * would change the numbers that other nodes get.
    */
   readonly sharedRandom: Random;
-  /** Converts a run time, such as a `readClock` result, to this node's wall-clock time. */
-  readonly toWallTime: (at: Nanoseconds) => WallTime;
   /** The node's disk, which is empty at the start of a run and survives a restart. */
   readonly files: ProcessFiles;
 
@@ -41,6 +39,8 @@ export interface SimulatedSystem {
    * ensures that no other node gets the same reading.
    */
   noteReading(reading: Nanoseconds): void;
+  /** Returns this node's wall clock, which changes only while the process waits. */
+  getWallClock(): WallClock;
   /** Records that the program read the wall clock, so that a failure report includes the date. */
   noteWallReading(): void;
   /**

@@ -21,6 +21,8 @@ import {
   type SimulatedNetwork,
   sendOutputLine,
   toUnixMs,
+  toWallTime,
+  type WallClock,
   WallClocks,
   writeExceptionLog,
 } from "@gossip-glomers/simulator/host";
@@ -162,7 +164,7 @@ export class VirtualHost implements Host {
 
   #getDisk(node: string): MemoryDisk {
     const { clock, wallClocks } = this.#machine;
-    const readClockMs = (): number => toUnixMs(wallClocks.read(node, clock.now()));
+    const readClockMs = (): number => toUnixMs(toWallTime(wallClocks.get(node), clock.now()));
     const disk = this.#disks.get(node) ?? new MemoryDisk(readClockMs, undefined, this.#options.machineView);
     this.#disks.set(node, disk);
     return disk;
@@ -188,7 +190,6 @@ class VirtualNode implements HostedNode, SimulatedSystem {
   readonly node: string;
   readonly random: Random;
   readonly sharedRandom: Random;
-  readonly toWallTime: SimulatedSystem["toWallTime"];
   readonly files: ProcessFiles;
   usesLibrary = false;
   readonly #context: NodeContext;
@@ -215,7 +216,6 @@ class VirtualNode implements HostedNode, SimulatedSystem {
     this.node = name;
     this.random = context.random;
     this.sharedRandom = context.sharedRandom;
-    this.toWallTime = (at) => machine.wallClocks.read(name, at);
     this.files = context.files;
     this.#context = context;
     this.#gate = new PauseGate(machine.clock);
@@ -292,6 +292,10 @@ class VirtualNode implements HostedNode, SimulatedSystem {
 
   noteReading(reading: Nanoseconds): void {
     this.#context.machine.readings.note(reading);
+  }
+
+  getWallClock(): WallClock {
+    return this.#context.machine.wallClocks.get(this.name);
   }
 
   noteWallReading(): void {

@@ -7,16 +7,22 @@ import { workerData } from "node:worker_threads";
 import { DiskError, MemoryDisk } from "@gossip-glomers/host/simulation/memory-disk";
 import { ProcessFiles } from "@gossip-glomers/host/simulation/process-files";
 import { RunAborted } from "@gossip-glomers/host/simulation/simulated-process";
-import { assertFunction, Random, type Scheduled, type WallTime } from "@gossip-glomers/simulator/host";
+import {
+  assertFunction,
+  ClockReadings,
+  Random,
+  type Scheduled,
+  type WallClock,
+} from "@gossip-glomers/simulator/host";
 import type { Nanoseconds, SourceLocation, TimerOrigin } from "@gossip-glomers/trace";
 import { loadJavaScript } from "./javascript-process.ts";
 import { LockstepChannel } from "./lockstep-channel.ts";
 import type { ProcessSystem } from "./process-system.ts";
-import type { Command, SystemCall, ThreadData } from "./threaded-process.ts";
+import type { Command, SystemCall, ThreadData, ThreadMessage } from "./threaded-process.ts";
 
 /** Takes turns until the simulator terminates this thread. */
 async function runProcessThread(data: ThreadData): Promise<void> {
-  const channel = new LockstepChannel<SystemCall, Command>(data.channel);
+  const channel = new LockstepChannel<ThreadMessage, Command>(data.channel);
   const system = new RemoteSystem(data, channel);
   // Creating the process makes system calls, so it has to wait for the first turn.
   const start = channel.receive();
@@ -28,7 +34,7 @@ async function runProcessThread(data: ThreadData): Promise<void> {
     if (command.kind === "start") simulated.start();
     if (command.kind === "input") simulated.input(command.chunk);
     if (command.kind === "timer") system.fireTimer(command.id);
-    setImmediate(() => takeTurn(channel.exchange({ kind: "idle" })));
+    setImmediate(() => takeTurn(system.endTurn("idle")));
   }
   takeTurn(start);
 }
@@ -37,12 +43,19 @@ class RemoteSystem implements ProcessSystem {
   readonly node: string;
   readonly random: Random;
   readonly files: ProcessFiles;
-  readonly #channel: LockstepChannel<SystemCall, Command>;
+  readonly #channel: LockstepChannel<ThreadMessage, Command>;
   readonly #timers = new Map<number, () => void>();
+  /**
+   * The simulator's clocks stand still during a turn, so we ask for each once per turn, and compute further
+   * readings here. A switch of threads for every reading would make a short loop on the clock take many seconds.
+   */
+  readonly #readings = new ClockReadings({ now: () => 0 });
+  #hasReadInTurn = false;
+  #wallClock: WallClock | undefined;
   #lastTimerId = 0;
   #hasReadWallClock = false;
 
-  constructor({ node, seed }: ThreadData, channel: LockstepChannel<SystemCall, Command>) {
+  constructor({ node, seed }: ThreadData, channel: LockstepChannel<ThreadMessage, Command>) {
     this.node = node;
     this.random = Random.fromSeed(seed);
     this.#channel = channel;
@@ -74,12 +87,16 @@ class RemoteSystem implements ProcessSystem {
   }
 
   readClock(): Nanoseconds {
-    return Number(this.#call({ kind: "readClock" }));
+    if (this.#hasReadInTurn) return this.#readings.read();
+    this.#hasReadInTurn = true;
+    this.#readings.note(Number(this.#call({ kind: "readClock" })));
+    return this.#readings.peek();
   }
 
-  toWallTime(at: Nanoseconds): WallTime {
-    const [wholeMs, remainder] = Object(this.#call({ kind: "toWallTime", at }));
-    return [Number(wholeMs), Number(remainder)];
+  getWallClock(): WallClock {
+    const clock: WallClock = this.#wallClock ?? Object(this.#call({ kind: "getWallClock" }));
+    this.#wallClock = clock;
+    return clock;
   }
 
   /** Notifies the simulator of only the first wall-clock read, to avoid needless thread switches. */
@@ -106,7 +123,7 @@ class RemoteSystem implements ProcessSystem {
   }
 
   waitForInput(): string {
-    const command = this.#channel.exchange({ kind: "blocked" });
+    const command = this.endTurn("blocked");
     return command.kind === "input" ? command.chunk.text : "";
   }
 
@@ -136,8 +153,19 @@ class RemoteSystem implements ProcessSystem {
     throw new RunAborted(problem);
   }
 
+  /** Blocks until the next turn, and returns its command. */
+  endTurn(kind: "idle" | "blocked"): Command {
+    this.#hasReadInTurn = false;
+    this.#wallClock = undefined;
+    return this.#exchange({ kind });
+  }
+
+  #exchange(call: SystemCall): Command {
+    return this.#channel.exchange({ call, reading: this.#readings.peek() });
+  }
+
   #call(call: SystemCall): unknown {
-    const result = this.#channel.exchange(call);
+    const result = this.#exchange(call);
     const args = call.kind === "files" ? call.args : [];
     if (result.kind === "disk-error")
       throw new DiskError(

@@ -4,7 +4,7 @@
  */
 import { Console } from "node:console";
 import { DATA_DIRECTORY } from "@gossip-glomers/host/simulation/memory-disk";
-import { assertFunction, createHrtime, toUnixMs } from "@gossip-glomers/simulator/host";
+import { assertFunction, createHrtime, toUnixMs, toWallTime } from "@gossip-glomers/simulator/host";
 import { NS_PER_MS, NS_PER_SECOND } from "@gossip-glomers/trace";
 import type { EventLoop } from "./event-loop.ts";
 import { PackageFiles } from "./package-files.ts";
@@ -95,11 +95,11 @@ export function createProcess(
 /** Reads the process's wall clock, in whole Unix milliseconds. */
 export function readWallClock({ system }: ProcessParts): number {
   system.noteWallReading();
-  return Math.floor(toUnixMs(system.toWallTime(system.readClock())));
+  return Math.floor(toUnixMs(toWallTime(system.getWallClock(), system.readClock())));
 }
 
 export function createPerformance({ system, startedAt, unsupported }: ProcessParts): { now(): number } {
-  const timeOrigin = toUnixMs(system.toWallTime(startedAt));
+  const timeOrigin = toUnixMs(toWallTime(system.getWallClock(), startedAt));
   const performance = {
     get timeOrigin() {
       system.noteWallReading();

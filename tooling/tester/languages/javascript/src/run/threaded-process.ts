@@ -36,8 +36,8 @@ export type Command =
 
 /** From the process to the simulator. */
 export type SystemCall =
-  | { readonly kind: "idle" | "blocked" | "now" | "readClock" | "noteWallReading" | "endFileAction" }
-  | { readonly kind: "toWallTime"; readonly at: Nanoseconds }
+  | { readonly kind: "idle" | "blocked" | "endFileAction" }
+  | { readonly kind: "now" | "readClock" | "getWallClock" | "noteWallReading" }
   | { readonly kind: "setTimer"; readonly id: number; readonly delay: Nanoseconds }
   | { readonly kind: "cancelTimer"; readonly id: number }
   | { readonly kind: "writeStdout"; readonly text: string; readonly source: SourceLocation | undefined }
@@ -48,9 +48,15 @@ export type SystemCall =
   | { readonly kind: "startFileAction"; readonly method: "install" | "readOnly" }
   | { readonly kind: "files"; readonly method: string; readonly args: readonly unknown[] };
 
+export interface ThreadMessage {
+  readonly call: SystemCall;
+  /** The latest clock reading that the program has seen. */
+  readonly reading: Nanoseconds;
+}
+
 export class ThreadedProcess implements SimulatedProcess {
   readonly #system: SimulatedSystem;
-  readonly #channel: LockstepChannel<Command, SystemCall>;
+  readonly #channel: LockstepChannel<Command, ThreadMessage>;
   readonly #thread: Worker;
   readonly #timers = new Map<number, Scheduled>();
   /** The timers that became due while the program was blocked. As in Node, they wait for its event loop. */
@@ -88,11 +94,17 @@ export class ThreadedProcess implements SimulatedProcess {
       this.#dueTimers.push(command);
       return;
     }
-    let call = this.#channel.exchange(command);
-    while (call.kind !== "idle" && call.kind !== "blocked") call = this.#channel.exchange(this.#serve(call));
+    let call = this.#exchange(command);
+    while (call.kind !== "idle" && call.kind !== "blocked") call = this.#exchange(this.#serve(call));
     this.#isBlocked = call.kind === "blocked";
     if (this.#isBlocked) return;
     for (const timer of this.#dueTimers.splice(0)) this.#system.setTimer(0, () => this.#takeTurn(timer));
+  }
+
+  #exchange(command: Command): SystemCall {
+    const { call, reading } = this.#channel.exchange(command);
+    this.#system.noteReading(reading);
+    return call;
   }
 
   #serve(call: SystemCall): Command {
@@ -109,10 +121,9 @@ export class ThreadedProcess implements SimulatedProcess {
     switch (call.kind) {
       case "now":
       case "readClock":
+      case "getWallClock":
       case "noteWallReading":
         return system[call.kind]();
-      case "toWallTime":
-        return system.toWallTime(call.at);
       case "setTimer":
         return this.#setTimer(call.id, call.delay);
       case "cancelTimer":
@@ -139,8 +150,8 @@ export class ThreadedProcess implements SimulatedProcess {
   }
 
   #serveFileAction(): void {
-    let call = this.#channel.exchange({ kind: "return", value: undefined, args: [] });
-    while (call.kind !== "endFileAction") call = this.#channel.exchange(this.#serve(call));
+    let call = this.#exchange({ kind: "return", value: undefined, args: [] });
+    while (call.kind !== "endFileAction") call = this.#exchange(this.#serve(call));
   }
 
   #setTimer(id: number, delay: Nanoseconds): void {

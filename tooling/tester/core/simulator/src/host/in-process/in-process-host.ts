@@ -32,7 +32,7 @@ import { type LocateError, toExceptionLog, writeExceptionLog } from "../exceptio
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
 import { sendIfFaultless, sendOutputLine } from "../node-output.ts";
-import { toUnixMs, WallClocks } from "../wall-time.ts";
+import { toUnixMs, toWallTime, WallClocks } from "../wall-time.ts";
 import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
 import { type Print, type SimulatedGlobals, simulatedGlobals } from "./simulated-globals.ts";
@@ -319,7 +319,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   wallTime(): number {
     const { name, wallClocks } = this.#context;
     wallClocks.noteReading();
-    return toUnixMs(wallClocks.read(name, this.#readCoarseClock()));
+    return toUnixMs(toWallTime(wallClocks.get(name), this.#readCoarseClock()));
   }
 
   random(): number {
