@@ -25,6 +25,8 @@ export const NODE_HOSTS = ["function", "shared", "isolated", "blocking"] as cons
 /** The simulated time that each probe gets. */
 const PROBE_SECONDS = 2;
 
+const FAILURE_LINES = 60;
+
 const OBSERVE = `
 async function observe(probe, index, log) {
   let observation;
@@ -153,11 +155,12 @@ function execute(node: string, args: readonly string[], folder: string): Promise
     GLOMERS_DATA_DIR: join(folder, "data"),
     NODE_OPTIONS: "--require ./future-node.cjs",
   };
-  return new Promise((resolve) => {
+  return new Promise((resolve, reject) => {
     execFile(node, args, { cwd: folder, env }, (error, stdout, stderr) => {
-      // Go on after a failure, because the observations usually show its cause.
-      expect.soft(error, stdout + stderr).toBeNull();
-      resolve(stdout + stderr);
+      if (error === null) return resolve(stdout + stderr);
+      // Show only the end, where the cause is. The earlier observations would bury it in a log.
+      const lastLines = (stderr + stdout).split("\n").slice(-FAILURE_LINES).join("\n");
+      reject(new Error(`The probes ended with ${error.signal ?? error.code}:\n${lastLines}`));
     });
   });
 }
