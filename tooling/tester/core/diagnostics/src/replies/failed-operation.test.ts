@@ -90,3 +90,14 @@ test.each([
   for (const { facts } of [explainFailedOperation(run, failure), explainUnanswered(run, request)])
     expect(/lost to a partition/.exec(render(facts))?.[0] ?? "").toBe(cause);
 });
+
+test.each([
+  [keyword("timeout"), "n1 returned the error :timeout."],
+  ["no leader", 'n1 returned the error "no leader".'],
+  [null, "n1 returned an error without a reason."],
+])("quotes the error %o, which is not in Maelstrom's form", (error, expected) => {
+  const script = new Script();
+  script.operation(10, 3, "n1", "generate", null, { at: 12, type: "fail", error });
+  const run = runOfEvents(script.events);
+  expect(render(explainFailedOperation(run, run.history.at(-1) as Operation).facts)).toBe(expected);
+});

@@ -175,7 +175,9 @@ export function describeErrorOutcome(run: Run, completion: Operation): Phrase | 
     return phrase(isMalformed ? "outcome-malformed-reply" : "outcome-unusable-reply");
   }
   // An error reply is recorded as `[:temporarily-unavailable "try later"]`.
-  const [name = null, text] = isVector(error) ? error : [];
+  // Other tools record a name or a text alone. Only a definite failure shows that it came from the node.
+  const alone = completion.type === "fail" ? [error, error] : [];
+  const [name = null, text] = isVector(error) ? error : alone;
   if (name === null) return null;
   if (typeof text === "string" && text.trim() !== "")
     return phrase("outcome-error-text", { text: truncateLine(text) });
