@@ -11,14 +11,15 @@ import type { Nanoseconds } from "@gossip-glomers/trace";
 export const ANOMALY_KINDS = [
   "deadlock",
   "exit",
-  // A safety violation, or a broken invariant or assertion.
+  // A safety violation, or a failed check of the program's own: an invariant, an assertion or a race detector.
   "wrong-answer",
   // A poll returned a later message of a log, but no poll returned this one.
   "lost-write",
   "missing-update",
   "wrong-total",
   "no-final-answer",
-  // A race comes after the anomalies above, because it may be unrelated to them. It may explain those below.
+  // A race that the simulator saw. It comes after the anomalies above, because it may be unrelated to them.
+  // It may explain those below.
   "data-race",
   "bad-output",
   // Requests of one type never get a reply, although the node replies to another type.
@@ -47,7 +48,10 @@ export interface Anomaly {
   readonly at?: Nanoseconds | undefined;
 }
 
-/** Whether the anomaly fails the run, and CPU load cannot have caused it. */
+/**
+ * Whether the anomaly fails the run, and CPU load cannot have caused it. A lost write is no such proof, because
+ * the clients may have given up on the polls that would have returned it.
+ */
 export function provesBug(anomaly: Anomaly): boolean {
   return isWrongAnswer(anomaly) || countsAs(anomaly, ["deadlock", "exit", "unanswered-type"]);
 }
@@ -61,8 +65,8 @@ export function isWrongAnswer(anomaly: Anomaly): boolean {
 }
 
 /**
- * Whether a timeout inside a node can explain the anomaly. After a timeout, the node may exit or hang, and
- * never deliver its messages. But a timeout never excuses a poll that skips a message.
+ * Whether a timeout inside a node can explain the anomaly. After a timeout, the node may exit or stop replying,
+ * and never deliver its messages. But a timeout never excuses a deadlock, or a poll that skips a message.
  */
 export function mayFollowTimeout(anomaly: Anomaly): boolean {
   return !isWrongAnswer(anomaly) && !countsAs(anomaly, ["deadlock", "lost-write"]);

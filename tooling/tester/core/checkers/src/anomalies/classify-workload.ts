@@ -12,6 +12,7 @@ import type { Anomaly, AnomalyKind } from "./anomaly.ts";
 
 const MISSING_UPDATE: Anomaly = { kind: "missing-update" };
 const WRONG_TOTAL: Anomaly = { kind: "wrong-total" };
+/** For an unknown verdict. If the lack of results makes a run invalid, that anomaly is not tolerated. */
 const NOTHING_CHECKED: Anomaly = { kind: "nothing-checked", isTolerated: true };
 const UNDECIDED: Anomaly = { kind: "undecided" };
 

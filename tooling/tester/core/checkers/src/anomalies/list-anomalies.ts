@@ -30,7 +30,7 @@ const KINDS_BY_FAULT: { readonly [fault in NodeFault["fault"]]?: AnomalyKind } =
   "late-reply": "late-reply",
 };
 
-/** These fail no run by themselves. But they are certainly mistakes, so they count once a run has failed. */
+/** These are certainly mistakes. So even a tolerated one counts once the run has failed for another reason. */
 const CERTAIN_MISTAKES: readonly AnomalyKind[] = ["deadlock", "exit", "bad-output", "unanswered-type"];
 
 /**
