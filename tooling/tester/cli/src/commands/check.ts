@@ -22,7 +22,7 @@ export const check = defineCommand({
     workload: option({
       flags: "-w, --workload <name>",
       parse: parseWorkloadReference,
-      description: "the workload, if the run does not record it: a name, or a file such as ./lock.ts",
+      description: "the workload, instead of any that the run records: a name, or a file such as ./lock.ts",
     }),
     consistencyModels: option({
       flags: "--consistency-models <models>",
