@@ -20,7 +20,7 @@ it.each<[what: string, code: string, limit: Record<string, string>, message: Reg
     { GLOMERS_MEMORY_MB: "64" },
     /more than 64 MB/,
   ],
-  ["a flood", "for (;;) console.error('x\\n'.repeat(999));", {}, /flooded stderr/],
+  ["a flood", "for (;;) console.error('x\\n'.repeat(999));", {}, /exceeded the limit on stderr/],
 ])("%s ends the run with a message", async (_, code, limit, message) => {
   const { path } = writeFiles({ "main.mjs": echoNode("", code) });
   const result = await glomersInChild(limit, path, ...SHORT_ECHO, "--module", "main.mjs");

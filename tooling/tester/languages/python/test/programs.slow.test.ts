@@ -308,7 +308,7 @@ describeOnPythons("a program", (createProgram) => {
 
   test("is stopped if it prints for ever", async () => {
     const text = "for _ in iter(int, 1):\n    print('x' * 100_000)";
-    expect(describeEnd(await load(createProgram(text))())).toContain("n0 flooded stdout");
+    expect(describeEnd(await load(createProgram(text))())).toContain("n0 exceeded the limit on stdout");
   });
 
   test("starts afresh after a kill, stands still in a pause, and sees a skewed clock", async () => {

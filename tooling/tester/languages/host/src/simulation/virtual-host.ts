@@ -57,6 +57,10 @@ import { StdinPipe } from "./stdin-pipe.ts";
 
 const MAX_QUOTED_CHARS = 200;
 
+const FLOOD_CAUSES = {
+  stdout: "A loop that prints can cause this, and so can a very high --rate.",
+  stderr: "A loop that logs can cause this.",
+} as const;
 const QUOTA_ADVICE = "Lower --rate or --time-limit, or run the program in real time, with --bin.";
 
 export interface VirtualHostOptions {
@@ -417,7 +421,9 @@ class VirtualNode implements HostedNode, SimulatedSystem {
 
   #abortForFlood(stream: "stdout" | "stderr", output: ProcessOutput, flood: string): never {
     const lastLine = JSON.stringify((output.tail.at(-1) ?? output.unfinished).slice(0, MAX_QUOTED_CHARS));
-    return this.abortRun(`flooded ${stream} with ${flood}. The last line: ${lastLine}`);
+    return this.abortRun(
+      `exceeded the limit on ${stream}, with ${flood}. ${FLOOD_CAUSES[stream]} The last line: ${lastLine}`,
+    );
   }
 
   /**
