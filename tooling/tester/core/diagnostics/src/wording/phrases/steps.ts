@@ -305,8 +305,8 @@ export const STEP_WORDING = {
 /** Conjugates the first word of an operation's name, such as `commit-offsets`. */
 function conjugate(name: string, { isThirdPerson }: Conjugation): string {
   if (!isThirdPerson) return name;
-  // Write "c1 sends echo" rather than "c1 echoes", because the node does the echoing.
-  return name === "echo" ? "sends echo" : name.replace(/^\w+/, "$&s");
+  // Write "c1 sends cas" where adding an s would misspell the word, as for `echo`, `push` and `query` too.
+  return /^\w*(?:[osxz]|[cs]h|[^\Waeiou]y)\b/.test(name) ? `sends ${name}` : name.replace(/^\w+/, "$&s");
 }
 
 function formatValue(value: Operand, renderer: Renderer): string {
