@@ -92,12 +92,16 @@ test.each([
 });
 
 test.each([
-  [keyword("timeout"), "n1 returned the error :timeout."],
-  ["no leader", 'n1 returned the error "no leader".'],
-  [null, "n1 returned an error without a reason."],
-])("quotes the error %o, which is not in Maelstrom's form", (error, expected) => {
-  const script = new Script();
-  script.operation(10, 3, "n1", "generate", null, { at: 12, type: "fail", error });
-  const run = runOfEvents(script.events);
-  expect(render(explainFailedOperation(run, run.history.at(-1) as Operation).facts)).toBe(expected);
-});
+  ["fail", keyword("connection-refused"), "Its error was :connection-refused."],
+  ["info", "no leader", 'Its error was "no leader".'],
+  ["fail", { type: keyword("conflict") }, "Its error was {:type :conflict}."],
+  ["fail", null, "n1 returned an error without a reason."],
+] as const)(
+  "quotes the error of another tool's %s, without blaming the node: %o",
+  (type, error, expected) => {
+    const script = new Script();
+    script.operation(10, 3, "n1", "generate", null, { at: 12, type, error });
+    const run = runOfEvents(script.events);
+    expect(render(explainFailedOperation(run, run.history.at(-1) as Operation).facts)).toBe(expected);
+  },
+);

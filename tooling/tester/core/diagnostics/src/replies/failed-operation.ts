@@ -9,7 +9,8 @@
  *        c1 → n1   txn
  *        n1 → n0   forward   (lost in a partition)
  *
- * 5. It gave no reply, or no reason.
+ * 5. The history records some other error.
+ * 6. The node gave no reply, or no reason.
  *
  * These are facts about one operation, and carry no advice: a correct node may fail in each of these ways.
  */
@@ -48,7 +49,7 @@ import { drawStart } from "../steps/fault-steps.ts";
 import { mayBeAnsweredLate } from "../steps/steps.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { truncateLine } from "../wording/excerpts.ts";
-import { type Params, type Phrase, type PhraseOf, phrase } from "../wording/phrase.ts";
+import { historyValue, type Params, type Phrase, type PhraseOf, phrase } from "../wording/phrase.ts";
 
 interface CauseWithSteps extends Pick<CaseDraft, "lines"> {
   readonly facts: readonly Phrase[];
@@ -80,7 +81,12 @@ export function explainFirstFailure(run: Run, completion: Operation): Omit<CaseD
 export function explainFailedOperation(run: Run, completion: Operation): CauseWithSteps {
   const explanation = findReasonOfFailure(run, completion);
   if (explanation.facts.length > 0) return explanation;
-  const hasNoReply = completion.type === "info" || isTimeout(run, completion);
+  const { error = null } = completion;
+  const hasTimedOut = isTimeout(run, completion);
+  // Other tools record an error in any form, and it may be the client's own, such as a refused connection.
+  if (error !== null && !hasTimedOut)
+    return { ...explanation, facts: [phrase("recorded-error", { error: historyValue(error) })] };
+  const hasNoReply = completion.type === "info" || hasTimedOut;
   const node = nameNode(run, completion);
   return {
     ...explanation,
@@ -175,9 +181,7 @@ export function describeErrorOutcome(run: Run, completion: Operation): Phrase | 
     return phrase(isMalformed ? "outcome-malformed-reply" : "outcome-unusable-reply");
   }
   // An error reply is recorded as `[:temporarily-unavailable "try later"]`.
-  // Other tools record a name or a text alone. Only a definite failure shows that it came from the node.
-  const alone = completion.type === "fail" ? [error, error] : [];
-  const [name = null, text] = isVector(error) ? error : alone;
+  const [name = null, text] = isVector(error) ? error : [];
   if (name === null) return null;
   if (typeof text === "string" && text.trim() !== "")
     return phrase("outcome-error-text", { text: truncateLine(text) });

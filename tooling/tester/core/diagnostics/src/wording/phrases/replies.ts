@@ -74,6 +74,8 @@ export const REPLY_WORDING = {
     `The test had paused ${p.node} at ${formatTime(p.at)}.`,
   "replied-with-failure": (p: FailureReply, renderer: Renderer): string =>
     `${p.node} ${renderer.phrase(p.outcome)}.`,
+  "recorded-error": (p: { error: Operand }, renderer: Renderer): string =>
+    `Its error was ${formatOperand(p.error, renderer, MAX_STEP_VALUE_CHARS)}.`,
   "failed-without-reason": (p: { node: string }): string => `${p.node} returned an error without a reason.`,
   "follow-up-unanswered": (p: NodeRequest): string =>
     `${p.node} replied to it, but the ${p.type} request that followed timed out.`,
