@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, expect, test } from "vitest";
-import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
+import { fixture, glomers, useTempDirectories, variant } from "../utils/glomers.ts";
 import { JAVASCRIPT_PROGRAMS, SERVER_MODULES, testOneJudge } from "../utils/same-verdict-live-and-stored.ts";
 import { toPattern } from "../utils/wording.ts";
 
@@ -31,4 +31,25 @@ test("an experiment keeps the invariants, and so blames no innocent fault", asyn
   // The screen would show a shrunk run, which has no fault left.
   const { out } = await glomers(path, "test", ...program, ...options, "--verbose");
   expect(out).toMatch(toPattern(phrase("fails-without-faults")));
+});
+
+test("check rejects a workload that lacks the stored run's operations, and accepts one that has them", async () => {
+  const { path } = createDirectory();
+  await glomers(
+    path,
+    "test",
+    "-w",
+    "g-counter",
+    "--module",
+    variant("g-counter"),
+    "--time-limit",
+    "2",
+    "--seed",
+    "1",
+  );
+  const other = await glomers(path, "check", "-w", "echo", "store/latest");
+  expect([other.code, other.err]).toEqual([254, expect.stringContaining("clients of echo do not")]);
+  expect((await glomers(path, "check", "-w", "pn-counter", "store/latest")).out).toMatch(
+    /^VALID +pn-counter/,
+  );
 });

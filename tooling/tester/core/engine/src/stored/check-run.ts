@@ -176,8 +176,9 @@ export function checkRun(
   const config = resolveCheckConfig(stored, overrides);
   const workload = config.definition;
   if (workload === null) return acceptStoredVerdict(stored, config, files);
-  if (stored.trace === null || !isMaelstromWorkload(workload.name))
-    rejectIf(findWorkloadProblem(stored.history, workload));
+  // A built-in workload fits the runs that we made with it. A workload file may have changed since its run.
+  const isKnownToFit = stored.trace?.header.workload === workload.name && isMaelstromWorkload(workload.name);
+  if (!isKnownToFit) rejectIf(findWorkloadProblem(stored.history, workload));
   if (isBareHistory && config.maelstromCompat) assertHasFinalReads(stored, config);
   const crash = log?.crash ?? null;
   const run = withReplies(buildRun(stored, log), workload);
