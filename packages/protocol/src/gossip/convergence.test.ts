@@ -70,6 +70,22 @@ test("on any connected network, an entry crosses each link within 15 s and a rou
   await fc.assert(property, { numRuns: 10 });
 });
 
+test("a node that takes over late and steps down at once still gets an entry within that bound", async () => {
+  const [nodeCount, intervalMs] = [4, 500];
+  const cluster = await createLogCluster(nodeCount, { intervalMs });
+  await cluster.advance(1_000);
+  // The cluster is idle, so only a heartbeat shows n2 that n0 is unreachable. It then follows n1.
+  keepOnly(cluster, [
+    ["n0", "n3"],
+    ["n3", "n2"],
+    ["n2", "n1"],
+  ]);
+  cluster.node("n3").log.append(7);
+
+  await cluster.advance(BASE_MS_PER_LINK + nodeCount * intervalMs);
+  expect(cluster.node("n2").values).toEqual([7]);
+});
+
 test("two followers of different hubs exchange entries, with one push and one ack in ten seconds", async () => {
   const cluster = await createLogCluster(4, { intervalMs: 1_000, batchDelayMs: 100 });
   keepOnly(cluster, [

@@ -41,6 +41,12 @@ import { isBehind, type VersionVector } from "./version-vector.ts";
 const HEARTBEAT_AFTER_MS = 10_000;
 
 /**
+ * Once a lost hub has been silent for this long, a node asks its other peers for entries, however recently it
+ * took over. An idle node notices the loss only at its heartbeat, and must not wait that long a second time.
+ */
+const MAX_HUB_SILENCE_MS = 14_000;
+
+/**
  * How long a hub collects entries before it sends a batch. Its acknowledgements are delayed by the same time.
  */
 export interface BatchDelays {
@@ -58,6 +64,7 @@ export class HubFailover {
    * wait began.
    */
   #changeCount = 0;
+  #latestTakeover: { readonly announcedAt: number; readonly hubHeardAt: number } | undefined;
 
   constructor(node: Node, batchDelays: BatchDelays) {
     this.#node = node;
@@ -112,8 +119,13 @@ export class HubFailover {
    */
   chooseExtraPeer(peers: readonly Peer[], now: number): Peer | undefined {
     if (!this.#hasFailedOver) return undefined;
-    const neglectedPeers = peers.filter((peer) => now - peer.lastSentAt >= HEARTBEAT_AFTER_MS);
+    const neglectedPeers = peers.filter((peer) => this.#isNeglected(peer, now));
     return neglectedPeers.toSorted((a, b) => a.lastSentAt - b.lastSentAt)[0];
+  }
+
+  /** Notes that this node has told every peer of its takeover. */
+  recordAnnounced(formerHub: Peer, now: number): void {
+    this.#latestTakeover = { announcedAt: now, hubHeardAt: formerHub.lastReceivedAt };
   }
 
   /**
@@ -149,6 +161,13 @@ export class HubFailover {
     }
     this.#follow(this.#node.id);
     return true;
+  }
+
+  #isNeglected(peer: Peer, now: number): boolean {
+    if (now - peer.lastSentAt >= HEARTBEAT_AFTER_MS) return true;
+    // An announcement asks for no answer, so it fetches no entries from a peer that follows another hub.
+    const takeover = this.#latestTakeover;
+    return peer.lastSentAt === takeover?.announcedAt && now - takeover.hubHeardAt >= MAX_HUB_SILENCE_MS;
   }
 
   get #hasFailedOver(): boolean {
