@@ -71,7 +71,8 @@ test("on any connected network, an entry crosses each link within 15 s and a rou
 });
 
 test("a node that takes over late and steps down at once still gets an entry within that bound", async () => {
-  const [nodeCount, intervalMs] = [4, 500];
+  const nodeCount = 4;
+  const intervalMs = 500;
   const cluster = await createLogCluster(nodeCount, { intervalMs });
   await cluster.advance(1_000);
   // The cluster is idle, so only a heartbeat shows n2 that n0 is unreachable. It then follows n1.
