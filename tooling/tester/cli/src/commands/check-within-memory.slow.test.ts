@@ -6,6 +6,7 @@ import { admitHistory } from "@gossip-glomers/runner/memory/admit-history";
 import type { MemoryLimits } from "@gossip-glomers/runner/memory/limits";
 import { afterAll, describe, expect, test } from "vitest";
 import { bin, createTempDirectory, environment, glomers, glomersInChild } from "../../test/utils/glomers.ts";
+import { admitHistories } from "./check-within-memory.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -56,6 +57,17 @@ describe("before it is parsed", () => {
     expect(await admitHistory(path, createLimits(330_000, 8e9))).toMatchObject({ kind: "uncertain" });
   });
 
+  test("the text of earlier pipes counts against the limit", async () => {
+    const source = write("padded.edn", WRITE + " ".repeat(1.5e6));
+    const paths = ["first.edn", "second.edn"].map((name) => join(directory.path, name));
+    for (const path of paths) {
+      execFileSync("mkfifo", [path]);
+      spawn("/bin/sh", ["-c", 'cat "$0" > "$1"', source, path], { stdio: "ignore" });
+    }
+    const admissions = await admitHistories(paths, directory.path, createLimits(4e9, 4e6));
+    expect([...admissions.values()].map(({ kind }) => kind)).toEqual(["uncertain", "refused"]);
+  });
+
   test("a run's journal counts towards its size", async () => {
     write("journaled/history.edn", WRITE);
     write("journaled/net-journal/0.fressian", " ".repeat(20_000));
@@ -92,12 +104,23 @@ describe("under a small limit", () => {
     expect(piped).toEqual({ code: 1, out: expected.out.replace("stale.edn", "piped.edn"), err: "" });
   });
 
-  test.runIf(process.platform === "linux")("an endless pipe is refused at ulimit -d", () => {
-    const script =
-      'ulimit -d 1000000; yes "$2" | "$0" --max-old-space-size=4096 "$1" check -w lin-kv /dev/stdin';
-    const args = ["-c", script, process.execPath, bin, WRITE];
-    const { status, stderr } = spawnSync("/bin/sh", args, { env: environment, encoding: "utf8" });
-    expect(stderr).toMatch(/^\/dev\/stdin is too large: .* the 1\.0 GB that ulimit -d allows\. .*\n/);
-    expect(status).toBe(254);
+  describe.runIf(process.platform === "linux")("at ulimit -d", () => {
+    function checkInShell(kibibytes: number, operands: string) {
+      const command = `"$0" --max-old-space-size=4096 "$1" check -w lin-kv ${operands}`;
+      const args = ["-c", `ulimit -d ${kibibytes}; ${command}`, process.execPath, bin, WRITE];
+      return spawnSync("bash", args, { cwd: directory.path, env: environment, encoding: "utf8" });
+    }
+
+    test.each([
+      [850_000, "870 MB"],
+      [1_000_000, "1.0 GB"],
+    ])("of %i KiB, an endless pipe is refused, and the next history is checked", (kibibytes, size) => {
+      write("next.edn", WRITE);
+      const { status, stdout, stderr } = checkInShell(kibibytes, '/dev/stdin next.edn < <(yes "$2")');
+      expect(stderr).toMatch(/^\/dev\/stdin is too large: [^\n]*\n$/);
+      expect(stderr).toContain(`the ${size} that ulimit -d allows`);
+      expect(stdout).toMatch(/^next\.edn +lin-kv +VALID/m);
+      expect(status).toBe(254);
+    });
   });
 });

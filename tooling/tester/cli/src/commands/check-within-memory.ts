@@ -10,6 +10,8 @@ import { OptionError } from "@gossip-glomers/engine/data";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import { type Admission, admitHistory, refuse } from "@gossip-glomers/runner/memory/admit-history";
 import type { MemoryLimits } from "@gossip-glomers/runner/memory/limits";
+import { isPipe } from "@gossip-glomers/runner/memory/measure-history";
+import { stopGuardingMemory } from "@gossip-glomers/runner/memory/memory-guard";
 import { findRunsOrHistories } from "@gossip-glomers/runner/store/find-runs";
 import { setPipeContent } from "@gossip-glomers/trace/store";
 import type { Context } from "../terminal/context.ts";
@@ -22,6 +24,8 @@ export async function checkWithinMemory(
   limits: MemoryLimits,
 ): Promise<ExitCode> {
   const { directory, output } = context;
+  // The guard would end the whole command while this process holds a large pipe's text.
+  stopGuardingMemory();
   const admissions = await admitHistories(options.paths, directory, limits);
   for (;;) {
     const refusals = new Map<string, string>();
@@ -29,6 +33,8 @@ export async function checkWithinMemory(
     for (const [path, admission] of admissions) {
       if (admission.kind === "refused") {
         refusals.set(path, `${displayPath(path, directory)} is too large: ${admission.reason}`);
+        // The child cannot open this process's pipes, and must find the path to report the refusal.
+        if (isPipe(path)) pipes.set(path, []);
       } else if (admission.chunks !== null) {
         pipes.set(path, admission.chunks);
       }
@@ -55,15 +61,21 @@ export async function checkWithinMemory(
  * Estimates whether each history fits in memory. Skips unreadable ones, which the check itself reports later,
  * with advice.
  */
-async function admitHistories(
+export async function admitHistories(
   paths: readonly string[],
   directory: string,
   limits: MemoryLimits,
 ): Promise<Map<string, Admission>> {
   const admissions = new Map<string, Admission>();
+  let { reservedBytes } = limits.process;
   for (const path of new Set(paths.flatMap((path) => listHistories(resolve(directory, path))))) {
-    const admission = await admitHistory(path, limits).catch(() => null);
-    if (admission !== null) admissions.set(path, admission);
+    const remaining = { ...limits, process: { ...limits.process, reservedBytes } };
+    const admission = await admitHistory(path, remaining).catch(() => null);
+    if (admission === null) continue;
+    admissions.set(path, admission);
+    if (admission.kind === "refused") continue;
+    // A pipe's text stays in memory until the end, and joining its chunks needs a second copy.
+    for (const chunk of admission.chunks ?? []) reservedBytes += 2 * chunk.length;
   }
   return admissions;
 }

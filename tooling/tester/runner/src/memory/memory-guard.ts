@@ -45,7 +45,7 @@ export async function expectLargeInput(): Promise<void> {
   await startWatchdog?.();
 }
 
-/** For a process whose parent reports that it ran out of memory. */
+/** For `check`, which reports each history that is too large, and continues with the others. */
 export function stopGuardingMemory(): void {
   clearInterval(poll);
   startWatchdog = null;
