@@ -11,7 +11,7 @@ import { renderNodeCheck, SYNTAX_TARGET } from "./node-check.ts";
 
 const common: Options = {
   format: "esm",
-  target: "node20",
+  target: "node26",
   platform: "node",
   outDir: "dist",
   // Delete the output of removed entry points, because Turborepo caches and restores all of dist/.

@@ -1,5 +1,5 @@
 /** Makes the tests' results reproducible, whoever runs them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 // To try other cases in the property tests, run `FC_SEED=7 pnpm test`.
 fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: Number(process.env.FC_SEED ?? 1) });

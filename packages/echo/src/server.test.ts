@@ -1,5 +1,5 @@
 import { probe } from "@gossip-glomers/protocol/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createServer, server } from "./index.ts";
 

@@ -1,6 +1,6 @@
 import type { Json } from "@gossip-glomers/protocol";
 import { probe, type TestNode } from "@gossip-glomers/protocol/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { assertJson, isInvalidJsonError } from "./assert-json.ts";
 import { linKv } from "./lin-kv.ts";

@@ -1,5 +1,5 @@
 import type { Json } from "@gossip-glomers/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isJsonEqual } from "./json-equal.ts";
 

@@ -1,6 +1,6 @@
 import { anySeed, checkScenarios } from "@gossip-glomers/fault-scenarios";
 import type { Json } from "@gossip-glomers/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   alwaysCrash,

@@ -5,7 +5,7 @@
  * The reference model is deliberately independent of the services, so that a bug there cannot hide itself.
  */
 import type { Json } from "@gossip-glomers/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   type Draw,

@@ -9,7 +9,7 @@ import {
   type Scenario,
 } from "@gossip-glomers/fault-scenarios";
 import type { Json } from "@gossip-glomers/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ClientOptions } from "../src/index.ts";
 import type { LostStates } from "../src/testing/index.ts";
 

@@ -2,7 +2,7 @@
  * Scenarios in which a replicated log sends compacted backlogs, for the packages' model tests. A real backlog
  * takes over 5,000 entries, which is too many for a model, so these scenarios run with tiny messages.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { drawCut, drawScenario, type Fault, listNodeIds, type Scenario } from "./scenarios.ts";
 
 export type BacklogEvent =

@@ -6,7 +6,7 @@
  *
  * Set `FAULT_RUNS=10000` to test more histories, or `FC_SEED` to test different ones.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anySeed } from "./scenarios.ts";
 
 const DEFAULT_RUNS = 100;

@@ -4,7 +4,7 @@
  * Each test generates a scenario, runs it in virtual time, and checks every reply against a model of the
  * package's guarantees. Set `FC_SEED` for different scenarios, or `FAULT_RUNS` to change their number.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** A copy of `Json` from `protocol`, which depends on this package. */
 type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };

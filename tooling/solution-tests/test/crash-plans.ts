@@ -10,7 +10,7 @@
  *
  * `CRASH_SEEDS=1-2000` replaces the few seeds that every test run takes.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const DEFAULT_SEEDS = "1-12";
 const SERVICES = ["lin-kv", "seq-kv"];

@@ -1,5 +1,5 @@
 import { cluster } from "@gossip-glomers/protocol/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createLine, read, write } from "../../test/line.ts";
 import { server } from "./cumulative-acks.ts";

@@ -4,7 +4,7 @@
  * The oracle is a second, independent statement of MAELSTROM.md 7.2, 10 and 11, written as predicates.
  * The inputs are mutations of the schemas' examples.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Contract } from "../definition.ts";
 import { init } from "../generated/contracts.ts";

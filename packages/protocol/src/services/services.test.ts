@@ -1,5 +1,5 @@
 import { anySeed } from "@gossip-glomers/fault-scenarios";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type CreateService, connect, type ServiceClient } from "../../test/service-client.ts";
 import { createLinKv, createLinTso, createLwwKv, createSeqKv, type SeqKvPolicy } from "../internal/index.ts";

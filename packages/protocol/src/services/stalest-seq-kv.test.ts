@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { connect, type Reply } from "../../test/service-client.ts";
 import { createSeqKv, type SeqKvPolicy } from "./seq-kv.ts";

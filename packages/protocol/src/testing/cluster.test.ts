@@ -1,5 +1,5 @@
 import { anySeed } from "@gossip-glomers/fault-scenarios";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Definition, message } from "../definition.ts";
 import { broadcast } from "../generated/contracts.ts";

@@ -3,7 +3,7 @@
 import { anySeed, checkScenarios } from "@gossip-glomers/fault-scenarios";
 import { kafka, linKvWorkload, type Node, txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { serveKafka } from "../../examples/raft/kafka.ts";
 import { serveLinKv } from "../../examples/raft/lin-kv.ts";

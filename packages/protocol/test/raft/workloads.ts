@@ -1,7 +1,7 @@
 /** Random requests of the three workloads, and the replies that a single server would give. */
 import { type Json, RpcError } from "@gossip-glomers/protocol";
 import type { AnyBody } from "@gossip-glomers/protocol/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 type Offsets = Readonly<Record<string, number>>;
 type TxnStep = readonly ["r" | "w", Json, Json];

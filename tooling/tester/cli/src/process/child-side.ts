@@ -55,6 +55,6 @@ export async function serveOnlyTask<Task, Note, Result>(
     return result;
   } finally {
     await lastSend;
-    if (process.connected) process.disconnect();
+    if (process.connected) process.disconnect?.();
   }
 }

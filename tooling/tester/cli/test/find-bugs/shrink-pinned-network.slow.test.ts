@@ -12,7 +12,7 @@ import { showsSameFailure } from "@gossip-glomers/runner/shrink/same-failure";
 import { shrink } from "@gossip-glomers/runner/shrink/shrink";
 import { Trials } from "@gossip-glomers/runner/shrink/trials";
 import { involvesClient, listFaults, type Run } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
 import { fixture } from "../utils/glomers.ts";
 

@@ -10,7 +10,7 @@ import { type Test, vary } from "@gossip-glomers/runner/run/test";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { traceLine } from "@gossip-glomers/trace";
 import { disk } from "@gossip-glomers/trace/store";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fixture, useTempDirectories } from "./glomers.ts";
 

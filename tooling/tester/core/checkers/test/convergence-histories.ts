@@ -1,6 +1,6 @@
 /** Small random histories of adds and reads, for the oracles of sets and counters. */
 import type { Datum, Operation } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** One operation with its positions in the history. An open one completes at Infinity. */
 export interface PlannedCall<Result> {

@@ -4,7 +4,7 @@
  * so that messages often answer, repeat and contradict each other.
  */
 import { type Datum, type ExactRecord, Journal, keyword, runOfEvents } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { countConversation } from "../src/conversation/conversation.ts";
 import { judgeAndDiagnose } from "./checkers-with-findings.ts";

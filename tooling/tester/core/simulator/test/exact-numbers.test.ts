@@ -12,7 +12,7 @@ import {
   traceHeaderLine,
   traceLine,
 } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { call } from "../src/client/call.ts";
 import { NetworkClient } from "../src/client/network-client.ts";

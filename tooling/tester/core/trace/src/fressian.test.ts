@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { FressianWriter } from "../test/fressian-writer.ts";
 import { type Datum, EdnList, EdnSymbol, Float, keyword } from "./datum.ts";

@@ -1,5 +1,5 @@
 /** The expected orders come from Clojure 1.11 and Cheshire 5.11, called as Maelstrom calls them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type ExactJson, printExactJson, readExactJson } from "./exact-json.ts";
 import { copyReceivedBody, printReceivedLine, viewReceivedBody } from "./received-message.ts";

@@ -1,5 +1,5 @@
 /** Arbitrary data, operations and events, for the property tests of this package. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Datum, EdnList, EdnSymbol, Float, keyword, recordOf, Tagged } from "../src/datum.ts";
 import type { ExactJson } from "../src/exact-json.ts";
 import type { Operation } from "../src/operation.ts";

@@ -2,7 +2,7 @@
  * Applies random user actions to two tabs that share one storage. The model is a list of the code that was in an
  * editor just before something replaced it. If the user typed that code, it must stay restorable for ever.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { FakeStorage } from "../../test/fake-storage.ts";
 import { getSolution, getStarterCode } from "../lessons/sources.ts";

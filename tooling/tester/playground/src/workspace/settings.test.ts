@@ -1,6 +1,6 @@
 import { planRuns } from "@gossip-glomers/challenges";
 import { parseTestArguments, shellQuote, splitShellWords } from "@gossip-glomers/engine";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { getPart, getStep, STEPS } from "../lessons/steps.ts";
 import { getOption } from "./options.ts";

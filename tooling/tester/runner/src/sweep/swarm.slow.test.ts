@@ -1,6 +1,6 @@
 import { parseTestArguments, type TestOptions, toTestArguments } from "@gossip-glomers/engine";
 import { getOrAdd } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { SWEEP_FAULTS, Swarm, type SweepFault, type SweepRange } from "./swarm.ts";
 

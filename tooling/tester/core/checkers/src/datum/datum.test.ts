@@ -1,5 +1,5 @@
 import { type Datum, EdnList, Float, keyword, printEdn } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compareData } from "./compare.ts";
 import { float32Datum } from "./float32.ts";

@@ -1,5 +1,5 @@
 import { EdnList, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sequentialHistory } from "../../test/script.ts";
 import { checkEcho } from "./echo.ts";

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { type Datum, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sequentialHistory } from "../../test/script.ts";
 import { checkUniqueIds } from "./unique-ids.ts";

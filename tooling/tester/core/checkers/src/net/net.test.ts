@@ -1,5 +1,5 @@
 import { printEdn, runOfEvents } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Script } from "../../test/script.ts";
 import { checkNet } from "./net.ts";

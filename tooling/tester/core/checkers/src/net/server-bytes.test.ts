@@ -1,5 +1,5 @@
 import { type Run, runOfEvents, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Script } from "../../test/script.ts";
 import { checkUniqueIds } from "../index.ts";

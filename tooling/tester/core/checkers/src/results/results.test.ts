@@ -1,5 +1,5 @@
 import { keyword, type Operation, prettyEdn, runOfEvents, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { echoRun } from "../../test/echo/examples.ts";
 import { sequentialHistory } from "../../test/script.ts";

@@ -1,5 +1,5 @@
 import { type Operation, pairCalls } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { historyOf } from "../../test/script-lines.ts";
 

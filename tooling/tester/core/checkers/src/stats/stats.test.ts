@@ -1,5 +1,5 @@
 import { type Operation, printEdn, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sequentialHistory } from "../../test/script.ts";
 import { checkAvailability } from "../availability/availability.ts";

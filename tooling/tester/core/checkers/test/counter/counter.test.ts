@@ -1,5 +1,5 @@
 import { type Datum, EdnList, isVector, type Operation, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkCounter } from "../../src/counter/counter.ts";
 import { addOptionalDelta, type IntegerRange, includes } from "../../src/counter/ranges.ts";

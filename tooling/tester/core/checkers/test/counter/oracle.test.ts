@@ -1,7 +1,7 @@
 /** Compares the verdict on counters with a search through all sets of visible adds. It shares no code with the checker. */
 
 import { runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkCounter } from "../../src/counter/counter.ts";
 import type { Validity } from "../../src/verdict.ts";

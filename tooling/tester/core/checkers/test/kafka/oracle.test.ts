@@ -3,7 +3,7 @@
  * random histories have so few keys, messages and offsets that every type of anomaly occurs.
  */
 import { type Datum, isRecord, keyword, type Operation, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkKafka } from "../../src/maelstrom/kafka.ts";
 

@@ -1,6 +1,6 @@
 /** Compares the worst realtime lag with a brute-force search over all polls, keys and offsets. */
 import { type Datum, keyword, type Operation, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { analyse } from "../../src/kafka/analysis.ts";
 import { type Lag, worstRealtimeLag } from "../../src/kafka/realtime-lag.ts";

@@ -1,5 +1,5 @@
 import { type Datum, keyword, type Operation, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDelivery, checkEmptyDequeues, DELIVERY_GUARANTEES } from "../../src/queue/delivery.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";

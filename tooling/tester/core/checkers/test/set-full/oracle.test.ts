@@ -1,7 +1,7 @@
 /** Compares the verdict on sets with a search through all executions. It shares no code with the checker. */
 
 import { runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkSetFull } from "../../src/set-full/set-full.ts";
 import type { Validity } from "../../src/verdict.ts";

@@ -1,5 +1,5 @@
 import { type Datum, EdnList, type Operation, printEdn, runOfHistory } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
 import { checkSetFull } from "../../src/set-full/set-full.ts";

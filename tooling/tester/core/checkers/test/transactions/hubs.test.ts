@@ -1,6 +1,6 @@
 /** Compares graphs that have hubs with the plain graphs that they stand for, which have quadratic size. */
 import { type Datum, keyword, type Operation, printEdn } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { analyzeLikeElle, type ElleAnalysis, type Workload } from "../../src/transactions/elle/analysis.ts";
 import { type CycleReport, findCycles } from "../../src/transactions/elle/graph/cycle-kinds.ts";

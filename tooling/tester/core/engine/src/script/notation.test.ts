@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { maelstromWorkloads } from "../workloads/maelstrom.ts";
 import { formatScript, parseScript, type ScriptContext } from "./notation.ts";

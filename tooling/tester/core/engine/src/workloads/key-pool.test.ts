@@ -1,5 +1,5 @@
 import { Random } from "@gossip-glomers/simulator";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Access, createKeyPool, drawAccess, drawExponentialIndex } from "./key-pool.ts";
 

@@ -1,5 +1,5 @@
 import { plainFinding, type StoryStep } from "@gossip-glomers/diagnostics";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ANY_PHRASE } from "../phrase.fixture.ts";
 import { escapeControls, escapeControlsExceptColours } from "./escape.ts";

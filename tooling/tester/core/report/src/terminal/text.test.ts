@@ -1,5 +1,5 @@
 import { splitShellWords } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { alignColumns, countRows, wrapCommand, wrapText } from "./text.ts";
 

@@ -1,5 +1,5 @@
 import { NS_PER_MS } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Clock } from "./clock.ts";
 import { VirtualClock } from "./virtual-clock.ts";

@@ -6,7 +6,7 @@ import {
   type TraceEvent,
   type TraceSink,
 } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { SimulatedNetwork } from "../network/simulated-network.ts";

@@ -3,7 +3,7 @@
  * respect.
  */
 import { involvesClient, type TraceEvent } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { Random } from "../random/random.ts";

@@ -1,5 +1,5 @@
 import { NS_PER_MS } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { Random } from "../random/random.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fnv1a64, mix64, splitMix64, type Word64, word64, xor64 } from "./splitmix.ts";
 

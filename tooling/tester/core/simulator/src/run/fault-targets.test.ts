@@ -1,5 +1,5 @@
 import type { Grudge } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Random } from "../random/random.ts";
 import {

@@ -1,6 +1,6 @@
 import { createLinKv, createLwwKv, createSeqKv } from "@gossip-glomers/protocol/internal";
 import { type ExactJson, type ExactRecord, Float, readExactJson } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { areEqual, EXACT_VALUES, toCanonicalJson } from "./exact-values.ts";
 

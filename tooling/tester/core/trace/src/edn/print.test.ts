@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { datum } from "../../test/arbitraries.ts";
 import { EdnList, EdnSymbol, Float, keyword, Tagged } from "../datum.ts";

@@ -1,5 +1,5 @@
 import { parseEDNString } from "edn-data";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { datum } from "../../test/arbitraries.ts";
 import { EdnList, EdnSymbol, Float, isRecord, itemsOf, keyword, Tagged } from "../datum.ts";

@@ -1,5 +1,5 @@
 import { StringDecoder } from "node:string_decoder";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { StdinQueue } from "./stdin-queue.ts";
 

@@ -10,7 +10,7 @@ import {
   type TraceEvent,
   traceLine,
 } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeBatch, encodeBatch } from "./event-batch.ts";
 

@@ -1,5 +1,5 @@
 import { readExactJson } from "@gossip-glomers/trace";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { copyPlainJson } from "./copy-plain-json.ts";
 

@@ -1,5 +1,5 @@
 import { PassThrough } from "node:stream";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { DEFAULT_RATE_LIMIT } from "./rate-limiter.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { impliedAnomalies } from "../model/anomalies.ts";
 import { classifyCycle, findCycles } from "./cycle-kinds.ts";
