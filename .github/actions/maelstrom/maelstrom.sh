@@ -62,7 +62,7 @@ check_inputs() {
 check_node() {
   local major
   major=$(node -p 'process.versions.node.split(".")[0]' 2>/dev/null) || fail "node is missing: use actions/setup-node before"
-  ((major >= 20)) || fail "Node $major is too old for glomers: use actions/setup-node with 20 or newer before"
+  ((major >= 26)) || fail "Node $major is too old for glomers: use actions/setup-node with 26 or newer before"
 }
 
 # Prints the path of the CLI's bin.js.

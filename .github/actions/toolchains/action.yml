@@ -15,8 +15,8 @@ runs:
   steps:
     - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
       with:
-        # The nightly tests compare this Node with the toolchain's, so they need another major version.
-        node-version: ${{ inputs.versions == 'newest' && 'latest' || inputs.tests == 'nightly' && '26.10.0' || '24.19.0' }}
+        # The nightly tests compare this Node with the toolchain's, so the two versions must differ.
+        node-version: ${{ inputs.versions == 'newest' && 'latest' || '26.15.1' }}
         package-manager-cache: false
     - name: Choose the newest pnpm
       if: inputs.versions == 'newest'

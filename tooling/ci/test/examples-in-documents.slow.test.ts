@@ -94,8 +94,8 @@ test.each([
 async function compile(files: readonly string[]): Promise<string> {
   const compilerOptions = {
     module: "nodenext",
-    target: "es2023",
-    lib: ["es2023"],
+    target: "es2025",
+    lib: ["es2025"],
     strict: true,
     noEmit: true,
     allowImportingTsExtensions: true,

@@ -63,19 +63,19 @@ describe("ensure-node", () => {
     expect(await ensureNode("echo pinned", "v26.0.0")).toMatchObject({ code: 0, output: "pinned\n" });
   });
 
-  test.each(["v22.18.0", "v24.0.0", "v26.10.0"])("%s replaces one that cannot start", async (version) => {
+  test.each(["v26.0.0", "v26.10.0", "v30.0.0"])("%s replaces one that cannot start", async (version) => {
     expect(await ensureNode(CANNOT_START, version)).toMatchObject({ code: 0, stdout: `${version}\n` });
   });
 
   test("the user's Node stands in for a missing one, also after it has moved", async () => {
-    const files = { "node_modules/.bin/turbo": "", "my bin/node": stub("echo v24.0.0") };
+    const files = { "node_modules/.bin/turbo": "", "my bin/node": stub("echo v26.0.0") };
     const line = 'sh "$0/ensure-node" && mv "my bin" new && PATH=$PWD/node_modules/.bin:$PWD/new:$PATH node';
-    expect(await runIn(files, line)).toMatchObject({ code: 0, stdout: "v24.0.0\n" });
+    expect(await runIn(files, line)).toMatchObject({ code: 0, stdout: "v26.0.0\n" });
   });
 
-  test.each(["v20.20.2", "v22.9.0", "v22.17.1"])("%s is too old, as one line says", async (version) => {
+  test.each(["v20.20.2", "v24.19.0", "v25.9.0"])("%s is too old, as one line says", async (version) => {
     const { code, output } = await ensureNode(CANNOT_START, version);
     expect(code).toBe(1);
-    expect(output).toMatch(new RegExp(`^.*${version}: install Node 24 or newer.*\n$`));
+    expect(output).toMatch(new RegExp(`^.*${version}: install Node 26 or newer.*\n$`));
   });
 });

@@ -39,9 +39,9 @@ test("the consumer's environment has its Node first on the PATH, and no package 
     npm_package_name: "x",
     TURBO_HASH: "1",
   };
-  expect(consumerEnv({ PATH: "/usr/bin", ...kept, ...dropped }, "/opt/node20/bin/node")).toEqual({
+  expect(consumerEnv({ PATH: "/usr/bin", ...kept, ...dropped }, "/opt/node26/bin/node")).toEqual({
     ...kept,
-    PATH: "/opt/node20/bin:/usr/bin",
+    PATH: "/opt/node26/bin:/usr/bin",
     NO_COLOR: "1",
     BROWSER: "none",
   });
