@@ -24,7 +24,6 @@ describe.each([
     expect(world.clock.nextDue).toBeUndefined();
   });
 
-  // Node 20 warns of a leak at the eleventh listener.
   test("operations that share a signal add only one listener to it", async () => {
     const { node, world } = await setUp(script, { seed: 3 });
     const kv = linKv(node, LONG_PAUSES);

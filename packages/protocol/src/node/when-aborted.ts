@@ -1,6 +1,6 @@
 /**
- * Shares one `abort` listener among all subscribers of a signal. Node 20 warns of a leak at the eleventh
- * listener, which a node would reach by sending RPCs to 24 peers with one signal.
+ * Shares one `abort` listener among all subscribers of a signal. Node searches a signal's listeners whenever one
+ * is added or removed, which would take quadratic time when many pending RPCs share a signal.
  *
  * Invariant: a signal has our listener exactly while it has subscribers.
  */

@@ -1,8 +1,5 @@
 /** Connects the commands to the real process: its arguments, streams, signals, files and randomness. */
 
-import { hideSecrets, listTypedCredentials } from "@gossip-glomers/trace";
-import { listSecrets } from "@gossip-glomers/trace/store";
-import "@gossip-glomers/runner/abort-signal-any";
 import { realpathSync } from "node:fs";
 import { resolve } from "node:path";
 import { isatty } from "node:tty";
@@ -11,6 +8,8 @@ import { setCliName } from "@gossip-glomers/runner/cli-name";
 import { guardMemory } from "@gossip-glomers/runner/memory/memory-guard";
 import { splitAtTerminator } from "@gossip-glomers/runner/split-arguments";
 import { setEndlessLoopHandler } from "@gossip-glomers/runner/workload/resolve-workload";
+import { hideSecrets, listTypedCredentials } from "@gossip-glomers/trace";
+import { listSecrets } from "@gossip-glomers/trace/store";
 import manifest from "../package.json" with { type: "json" };
 import { runAndReport, runNestedCommand } from "./commands/run-and-report.ts";
 import { RUNNER_FLAG } from "./process/protocol.ts";

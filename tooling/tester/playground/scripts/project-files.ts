@@ -53,7 +53,7 @@ async function packPackage(folderName: string, entryPoints: readonly string[]): 
     outdir: "dist",
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     absWorkingDir: directory,
   });
   const files = readDeclarations(

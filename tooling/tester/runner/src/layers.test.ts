@@ -3,7 +3,6 @@ import { expect, it } from "vitest";
 
 /** The entries of this folder, from the lowest layer to the highest. */
 const LAYERS = [
-  "abort-signal-any.ts",
   "split-arguments.ts",
   "cli-name.ts",
   "watchdog",

@@ -1,5 +1,4 @@
 /** Performs the jobs of `worker-jobs.ts` in a worker thread. */
-import "./abort-signal-any.ts";
 import { connectWorkload, type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
 import { type JobContext, type SimulatedRun, serveJobs } from "@gossip-glomers/host/worker/serve-jobs";
 import type { RunEnd } from "@gossip-glomers/host/worker/worker-protocol";

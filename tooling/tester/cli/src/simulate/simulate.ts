@@ -1,6 +1,5 @@
 /** `simulate`: a sweep that users call from their own tests, with a module or a `server` function. */
 
-import "@gossip-glomers/runner/abort-signal-any";
 import { hasEndedInStorm } from "@gossip-glomers/challenges";
 import { getUserDirectory, returnToUserDirectory } from "@gossip-glomers/host/worker/scratch-directory";
 import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/terminal";

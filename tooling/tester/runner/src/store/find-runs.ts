@@ -98,8 +98,8 @@ function hasOperations(path: string): boolean {
 }
 
 /**
- * Lists files recursively, following symbolic links. Node 20.0 ignores the `recursive` option of
- * `readdirSync`.
+ * Lists files recursively, following symbolic links. The `recursive` option of `readdirSync` does not detect
+ * link cycles.
  *
  * @param ancestors - the real paths of the parent folders, for detecting link cycles
  */

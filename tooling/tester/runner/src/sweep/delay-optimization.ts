@@ -1,10 +1,7 @@
 import { setFlagsFromString } from "node:v8";
 
-/**
- * The Node versions that use V8's Maglev compiler and are known to support the flag below. V8 prints an error
- * for an unknown flag.
- */
-const NODE_MAJORS = [24, 25, 26];
+/** The newest Node that is known to support the flag below. V8 prints an error for an unknown flag. */
+const NEWEST_TESTED_NODE_MAJOR = 26;
 
 /** V8's default is 400. */
 const CALLS_BEFORE_MAGLEV = 3_000;
@@ -16,6 +13,6 @@ const CALLS_BEFORE_MAGLEV = 3_000;
  * starts hundreds of processes, and most of them end before that code has repaid the time to compile it.
  */
 export function delayOptimization(): void {
-  if (!NODE_MAJORS.includes(Number.parseInt(process.versions.node, 10))) return;
+  if (Number.parseInt(process.versions.node, 10) > NEWEST_TESTED_NODE_MAJOR) return;
   setFlagsFromString(`--invocation-count-for-maglev=${CALLS_BEFORE_MAGLEV}`);
 }

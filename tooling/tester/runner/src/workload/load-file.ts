@@ -1,9 +1,9 @@
 /**
  * Loads a workload from a TypeScript or JavaScript file.
  *
- * We cannot use `import()`: Node 20 cannot import TypeScript, and `glomers/workload` must resolve without
- * node_modules, as under `npx glomers`. So we resolve and compile each file like a node's source, convert it
- * to strict-mode CommonJS, and supply our own `require`.
+ * We cannot use `import()`: Node rejects TypeScript syntax such as enums, and `glomers/workload` must resolve
+ * without node_modules, as under `npx glomers`. So we resolve and compile each file like a node's source,
+ * convert it to strict-mode CommonJS, and supply our own `require`.
  */
 import { readFileSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";

@@ -132,7 +132,7 @@ async function checkShebang(path: string, text: string, machine: Machine): Promi
     if (!/^(strip|transform)/.test(result?.text ?? ""))
       return failed("bin", {
         what: `${found} cannot run TypeScript`,
-        consequence: "use Node 22.18 or newer, or compile it to JavaScript with tsc",
+        consequence: "use Node 26 or newer, or compile it to JavaScript with tsc",
       });
   }
   return ok("bin", `${path}, run by ${found}`);

@@ -1,6 +1,6 @@
 /**
  * Downloads a file with undici, which follows redirects, applies the proxy variables and retries a busy
- * server. Node's own `fetch` has no proxy support in Node 20.
+ * server. Node's own `fetch` uses a proxy only if the process was started with `--use-env-proxy`.
  *
  * A release redirects to another host, which a firewall may block. So each error names the host that failed.
  */
@@ -125,22 +125,15 @@ function createProxyAgent(target: URL, env: NodeJS.ProcessEnv, fail: (problem: s
       if (code !== "UND_ERR_SOCKET") return;
       fail(`the proxy ${origin.host} closed the connection when asked for ${target.host}; ${PROXY_ADVICE}`);
     });
-  // undici 6, the last version for Node 20.0, warns that this agent is experimental. Users cannot act on that.
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  try {
-    // Plain HTTP is forwarded rather than tunnelled, because proxies usually allow tunnels only to port 443.
-    return new EnvHttpProxyAgent({
-      httpProxy: proxy?.href ?? "",
-      httpsProxy: proxy?.href ?? "",
-      ...(token !== null && { token }),
-      noProxy,
-      proxyTunnel: false,
-      clientFactory,
-    });
-  } finally {
-    process.emitWarning = emitWarning;
-  }
+  // Plain HTTP is forwarded rather than tunnelled, because proxies usually allow tunnels only to port 443.
+  return new EnvHttpProxyAgent({
+    httpProxy: proxy?.href ?? "",
+    httpsProxy: proxy?.href ?? "",
+    ...(token !== null && { token }),
+    noProxy,
+    proxyTunnel: false,
+    clientFactory,
+  });
 }
 
 const PROXY_ADVICE = "allow that host in the proxy, or choose another source with --from";

@@ -112,19 +112,7 @@ export function createInvocation(
   return hasNoFlags ? { f, value, time, thread, process } : { ...spec, time, thread, process };
 }
 
-/**
- * Returns `step` with `wrap` applied to its successor. The cases are written out for speed: `{ ...step, next
- * }` takes a microsecond on Node 20, and a run calls this more than a million times.
- */
+/** Returns `step` with `wrap` applied to its successor. */
 export function wrapNext(step: Step, wrap: (next: Generator) => Generator): Step {
-  switch (step.kind) {
-    case "invoke":
-      return { kind: "invoke", op: step.op, next: wrap(step.next) };
-    case "log":
-      return { kind: "log", text: step.text, next: wrap(step.next) };
-    case "pending":
-      return { kind: "pending", until: step.until, isStable: step.isStable, next: wrap(step.next) };
-    case "exhausted":
-      return step;
-  }
+  return step.kind === "exhausted" ? step : { ...step, next: wrap(step.next) };
 }

@@ -10,9 +10,9 @@
  * `node-guard.ts` also binds each tick to its node. Binding alone is not enough either, because Vitest puts the
  * original `nextTick` back whenever it talks to its main process.
  *
- * We avoid `AsyncLocalStorage`, because it costs a tenth of the run time before Node 24. It would also cover
- * real I/O, but simulated nodes never wait for real I/O. Our approach has one drawback: if a test or other
- * code awaits a node's promise, that code counts as the node until the next macrotask.
+ * Unlike `AsyncLocalStorage`, this does not cover real I/O, but simulated nodes never wait for real I/O. It has
+ * one drawback: if a test or other code awaits a node's promise, that code counts as the node until the next
+ * macrotask.
  */
 import { macroTask } from "../../clock/macro-task.ts";
 import type { RunningNode } from "./in-process-host.ts";

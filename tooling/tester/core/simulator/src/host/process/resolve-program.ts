@@ -4,7 +4,6 @@
  */
 import { constants } from "node:fs";
 import { access, realpath, stat } from "node:fs/promises";
-import { constants as osConstants } from "node:os";
 import { extname } from "node:path";
 import { shellQuote } from "@gossip-glomers/trace";
 import { ifAccessible, readBytes } from "@gossip-glomers/trace/file-system";
@@ -69,9 +68,8 @@ export function getErrorCode(error: unknown): string {
   return String(error);
 }
 
-/** Compares the error's number, because Node 20 has no name for ENOEXEC. */
 export function isExecFormatError(error: unknown): boolean {
-  return error instanceof Error && "errno" in error && error.errno === -osConstants.errno.ENOEXEC;
+  return getErrorCode(error) === "ENOEXEC";
 }
 
 /** @param firstLine - the shebang line, including `#!` and any carriage return */
