@@ -7,7 +7,6 @@ import {
   type ClientRequest,
   clientRequests,
   findOutcome,
-  groupBy,
   mayHaveReply,
   type Run,
   typeOf,
@@ -24,8 +23,8 @@ export function findIgnoredRequests(run: Run): LabelledViolation | null {
   // Ignore the final phase: a reply from an idle cluster does not make up for a whole run of timeouts.
   const end = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
   const asked = clientRequests(run).filter(({ request }) => request.at < end);
-  for (const [type, ofType] of groupBy(asked, ({ request }) => typeOf(request))) {
-    const silent = [...groupBy(ofType, ({ node }) => node)].filter(([, requests]) =>
+  for (const [type, ofType] of Map.groupBy(asked, ({ request }) => typeOf(request))) {
+    const silent = [...Map.groupBy(ofType, ({ node }) => node)].filter(([, requests]) =>
       areIgnored(run, requests),
     );
     if (silent.length === 0) continue;

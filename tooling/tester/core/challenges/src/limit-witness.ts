@@ -1,6 +1,6 @@
 /** Shows why a broadcast run missed a limit, by picking one value and a few messages that carried it. */
 import { type Arrival, pickSampleValues, traceValueRoutes } from "@gossip-glomers/diagnostics";
-import { groupBy, type Run, type SendEvent } from "@gossip-glomers/trace";
+import type { Run, SendEvent } from "@gossip-glomers/trace";
 import type { Grade } from "./grade.ts";
 
 /**
@@ -42,7 +42,7 @@ function listPathToLast(arrivals: readonly Arrival[]): readonly SendEvent[] {
  * node.
  */
 function listBusiestNodesCarriers(carriers: readonly SendEvent[]): readonly SendEvent[] {
-  const byReceiver = [...groupBy(carriers, ({ dest }) => dest)];
+  const byReceiver = [...Map.groupBy(carriers, ({ dest }) => dest)];
   const [busiest] = byReceiver.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
   return carriers.filter(({ src, dest }) => src === busiest || dest === busiest).slice(0, MAX_CARRIERS);
 }

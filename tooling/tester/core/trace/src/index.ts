@@ -1,5 +1,5 @@
 export { countBefore } from "./collections/count-before.ts";
-export { getOrAdd, groupBy } from "./collections/get-or-add.ts";
+export { getOrAdd } from "./collections/get-or-add.ts";
 export { lazily } from "./collections/lazily.ts";
 export { maxBy } from "./collections/max-by.ts";
 export type { Datum, DatumRecord } from "./datum.ts";

@@ -6,7 +6,6 @@
  */
 import { listUnfiredFaults, type TestOptions } from "@gossip-glomers/engine";
 import type { ScriptedFault, ScriptedOperation } from "@gossip-glomers/simulator";
-import { groupBy } from "@gossip-glomers/trace";
 import type { CompletedRun } from "../run/run-test.ts";
 import { formatLink, listLinks } from "./arrivals.ts";
 import {
@@ -123,7 +122,7 @@ function interleaveLevels(levelsByKind: readonly (readonly (readonly Edit[])[])[
 
 /** Removes idle link faults. A fault is idle if its links carried no messages while it was active. */
 export function removeIdleFaults({ outcome, options }: CompletedRun): Edit {
-  const messagesByLink = groupBy([...getRun(outcome).messages.values()], formatLink);
+  const messagesByLink = Map.groupBy([...getRun(outcome).messages.values()], formatLink);
   const hasTraffic = (fault: ScriptedFault): boolean =>
     listLinks(fault, options.nodes).some((link) =>
       messagesByLink.get(link)?.some(({ at }) => fault.from <= at && at <= fault.to),
@@ -190,7 +189,7 @@ function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
   const { cited, others } = partitionOperations(run);
   const [whole = [], ...parts] = listChunkLevels(others);
   // A whole type of operation, such as the reads, is often irrelevant.
-  const types = [...groupBy(others, ({ f }) => f).values()];
+  const types = [...Map.groupBy(others, ({ f }) => f).values()];
   const levels = [[operations, ...whole, ...types], ...parts, ...listChunkLevels(cited)];
   return levels.map((chunks) => chunks.map(removeOperations));
 }
@@ -202,7 +201,7 @@ function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
  */
 function listMergeLevels(faults: readonly ScriptedFault[]): readonly (readonly (readonly Edit[])[])[] {
   const onLinks = faults.filter(({ verb, targets }) => LINK_VERBS.has(verb) && targets.every(isLink));
-  return [...groupBy(onLinks, ({ verb }) => verb).values()].map((group) =>
+  return [...Map.groupBy(onLinks, ({ verb }) => verb).values()].map((group) =>
     listChunkLevels(group).map((chunks) => chunks.map(mergeFaults)),
   );
 }

@@ -11,7 +11,6 @@ import {
 import {
   type Fault,
   type Grudge,
-  groupBy,
   listFaults,
   type Nanoseconds,
   type Operation,
@@ -103,7 +102,7 @@ export function findCompletions(
   options: TestOptions,
 ): ReadonlyMap<ScriptedOperation, Operation | undefined> {
   const completions = run.history.filter(({ type, process }) => type !== "invoke" && process !== "nemesis");
-  const byThread = groupBy(completions, ({ process }) => Number(process) % countClients(options));
+  const byThread = Map.groupBy(completions, ({ process }) => Number(process) % countClients(options));
   const operations = (options.script?.operations ?? []).toSorted((a, b) => a.at - b.at);
   return new Map(operations.map((operation) => [operation, byThread.get(operation.thread)?.shift()]));
 }
@@ -151,7 +150,7 @@ function extractNemesisFaults(
   const injected = listFaults(run).filter(({ from, startedBy }) => startedBy !== null && from < end);
   const scripted: ScriptedFault[] = [];
   // Nodes that the same nemesis operation affected share one script line.
-  for (const group of groupBy(injected, ({ startedBy }) => startedBy?.operation).values()) {
+  for (const group of Map.groupBy(injected, ({ startedBy }) => startedBy?.operation).values()) {
     const [first] = group;
     if (first === undefined) continue;
     const from = first.startedBy?.invokedAt ?? first.from;

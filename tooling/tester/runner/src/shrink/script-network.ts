@@ -13,7 +13,7 @@ import {
   type Pin,
   type ScriptedFault,
 } from "@gossip-glomers/simulator";
-import { groupBy, NS_PER_MS, type Run } from "@gossip-glomers/trace";
+import { NS_PER_MS, type Run } from "@gossip-glomers/trace";
 import { formatLink, recordArrivals } from "./arrivals.ts";
 import { getScript, withLatency, withReliableNetwork, withScript } from "./changes.ts";
 
@@ -33,7 +33,7 @@ export function listScriptedNetworks(
   const { pinnedNetwork: _, ...reliable } = withReliableNetwork(options);
   const convert = (baseMs: number, breaksTies: boolean, winner: "first" | "last"): TestOptions => {
     const { script, pins } = recordArrivals(run, options, { breaksTies });
-    const added = [...groupBy(pins, formatLink)]
+    const added = [...Map.groupBy(pins, formatLink)]
       .flatMap(([link, onLink]) => listLinkFaults(link, onLink, baseMs, winner))
       .toSorted((a, b) => a.from - b.from);
     // `recordArrivals` adjusted the times in `script` for zero latency. With any other latency, use the
@@ -67,7 +67,7 @@ function listLinkFaults(
   winner: "first" | "last",
 ): readonly ScriptedFault[] {
   const faults: ScriptedFault[] = [];
-  const instants = [...groupBy(pins, ({ at }) => at)];
+  const instants = [...Map.groupBy(pins, ({ at }) => at)];
   for (const [index, [at, simultaneous]] of instants.entries()) {
     const pin = simultaneous.at(winner === "first" ? 0 : -1);
     if (pin === undefined) continue;

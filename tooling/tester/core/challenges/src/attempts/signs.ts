@@ -4,7 +4,6 @@ import type { TestOptions, UnexplainedOutcome } from "@gossip-glomers/engine/dat
 import { describeSuspension } from "@gossip-glomers/engine/data";
 import { seconds } from "@gossip-glomers/simulator/vocabulary";
 import {
-  groupBy,
   hasTimedOut,
   isClient,
   type MachineLoad,
@@ -152,7 +151,7 @@ function findTimeOfFailure(outcome: UnexplainedOutcome): Nanoseconds {
  * cluster's total would mislead, because a busy machine spreads requests more evenly across nodes.
  */
 function countAtBusiestNode(requests: readonly SendEvent[]): number {
-  const requestsByNode = groupBy(requests, ({ dest }) => dest);
+  const requestsByNode = Map.groupBy(requests, ({ dest }) => dest);
   return Math.max(0, ...[...requestsByNode.values()].map(({ length }) => length));
 }
 

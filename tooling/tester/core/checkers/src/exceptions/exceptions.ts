@@ -4,7 +4,6 @@ import {
   type DatumRecord,
   EdnList,
   EdnSymbol,
-  groupBy,
   type Operation,
   type Run,
 } from "@gossip-glomers/trace";
@@ -20,7 +19,7 @@ export interface ExceptionsAnalysis {
 /** Counts exceptions by class, most frequent first, with the first of each as an example. Always valid. */
 export function checkExceptions(run: Run): Verdict<ExceptionsAnalysis> {
   const operations = run.history.filter(({ exception }) => exception !== undefined);
-  const byClass = groupBy(operations, ({ exception }) => exception?.class ?? "");
+  const byClass = Map.groupBy(operations, ({ exception }) => exception?.class ?? "");
   const result = byClass.size === 0 ? {} : { exceptions: exceptionsDatum(byClass) };
   return { valid: true, result, analysis: { kind: "exceptions", operations } };
 }

@@ -13,7 +13,6 @@ import {
   type Datum,
   type DatumRecord,
   findNodes,
-  groupBy,
   keyword,
   type Nanoseconds,
   type Operation,
@@ -112,8 +111,8 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
     isAnswered(call.completion, options) || isExcusedRefusal(call, calls, options);
   const questions: OpenQuestion[] = [];
   const servedCalls: CompletedCall[][] = [];
-  for (const [node, callsOfNode] of groupBy(nodeCalls, (call) => call.node)) {
-    const callsByClient = groupBy(callsOfNode, ({ invocation }) =>
+  for (const [node, callsOfNode] of Map.groupBy(nodeCalls, (call) => call.node)) {
+    const callsByClient = Map.groupBy(callsOfNode, ({ invocation }) =>
       findClient(invocation, options.concurrency),
     );
     const question = [...callsByClient.values()]

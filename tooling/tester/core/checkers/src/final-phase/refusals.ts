@@ -2,7 +2,7 @@
  * Finds a request type that gets only errors. Once the network is healthy, each node must serve it within
  * `patience`. If the workload allows a leader, one node is enough, and its followers may refuse forever.
  */
-import { groupBy, isExactRecord, type Nanoseconds, type Operation, wireJson } from "@gossip-glomers/trace";
+import { isExactRecord, type Nanoseconds, type Operation, wireJson } from "@gossip-glomers/trace";
 import type { CompletedCall } from "../echo/echo.ts";
 import { readErrorName } from "../run/error-name.ts";
 import { isAskedAgain } from "./asking-again.ts";
@@ -52,14 +52,14 @@ export function findRefusedType(
   options: RefusalRules & { readonly patience: Nanoseconds },
 ): readonly FailedAttempts[] {
   const askedAgain = finalCalls.filter(({ invocation }) => isAskedAgain(invocation));
-  for (const calls of groupBy(askedAgain, ({ invocation }) => readAskedType(invocation)).values()) {
+  for (const calls of Map.groupBy(askedAgain, ({ invocation }) => readAskedType(invocation)).values()) {
     const firstRefusal = calls.find(isRefused);
     if (firstRefusal === undefined) continue;
     // Count a node only if it still returns errors at this deadline. Runs stored by older releases of glomers
     // never qualify, because those releases stopped retrying after a node's first error.
     const deadline = firstRefusal.invocation.time + options.patience;
     const refusals: FailedAttempts[] = [];
-    for (const [node, attempts] of groupBy(calls, (call) => call.node)) {
+    for (const [node, attempts] of Map.groupBy(calls, (call) => call.node)) {
       const [first] = attempts;
       const last = attempts.at(-1);
       if (first === undefined || last === undefined) continue;

@@ -1,5 +1,4 @@
 /** A register's indeterminate (`:info`) operations, grouped by effect and indexed by the value they expect. */
-import { groupBy } from "@gossip-glomers/trace";
 import { type Entry, NONE } from "./entries.ts";
 import { type Usage, UsageCounts } from "./usage-counts.ts";
 
@@ -20,13 +19,13 @@ export class IndeterminatePool<Op> extends UsageCounts {
 
   /** @param entries in the order of their invocations */
   constructor(entries: readonly Entry<Op>[]) {
-    const byEffect = groupBy(entries, ({ expected, written }) => `${expected} ${written}`);
+    const byEffect = Map.groupBy(entries, ({ expected, written }) => `${expected} ${written}`);
     super(byEffect.size);
     this.#groups = [...byEffect.values()].map((members, id) => ({ id, entries: members }));
     for (const group of this.#groups) {
       for (const entry of group.entries) this.#groupOf.set(entry, group.id);
     }
-    this.#byExpected = groupBy(this.#groups, (group) => group.entries[0]?.expected);
+    this.#byExpected = Map.groupBy(this.#groups, (group) => group.entries[0]?.expected);
   }
 
   /** Returns the usage last passed to `select`, with `entry` also counted as used. */

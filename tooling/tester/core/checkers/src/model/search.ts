@@ -18,7 +18,6 @@
  *
  * ../linearizability/search.ts is the same search with further reductions that only hold for a register.
  */
-import { groupBy } from "@gossip-glomers/trace";
 import type { ResumableSearch, SearchStatus } from "../linearizability/search-runner.ts";
 import { type Usage, UsageCounts } from "../linearizability/usage-counts.ts";
 import { guard } from "./model-error.ts";
@@ -159,7 +158,7 @@ export class ModelSearch implements ResumableSearch {
     this.#completed = entries.filter(({ completedAt }) => Number.isFinite(completedAt));
     this.#nextReads = indexNextReads(machine.hasLookahead ? this.#completed : []);
     const indeterminate = entries.filter(({ completedAt }) => !Number.isFinite(completedAt));
-    const byContent = groupBy(indeterminate, ({ op, call }) =>
+    const byContent = Map.groupBy(indeterminate, ({ op, call }) =>
       guard("parse", call.invocation, () => printCanonically(op)),
     );
     this.#groups = [...byContent.values()];

@@ -13,7 +13,6 @@ import {
   countBefore,
   type Fault,
   findOutcome,
-  groupBy,
   involvesClient,
   isClient,
   isInForce,
@@ -105,7 +104,7 @@ const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
   const journal = Journal.of(run);
   const silences: Silence[] = [];
   const askedAgainAt = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
-  for (const [node, received] of groupBy(clientRequests(run), (request) => request.node)) {
+  for (const [node, received] of Map.groupBy(clientRequests(run), (request) => request.node)) {
     const lastReply = findLastReply(run, node, received);
     const requests = received.filter(({ request, isInterrupted }) => {
       const isAfterLastReply = lastReply === null || journal.arrivalPosition(request) > lastReply;
@@ -193,7 +192,7 @@ const findSkippedRequests: (run: Run) => readonly ClientRequest[] = perRun((run)
 const groupAnsweredByNode = perRun((run) => {
   const answered = clientRequests(run).filter(({ reply }) => reply !== undefined);
   answered.sort((a, b) => a.at - b.at);
-  return groupBy(answered, ({ node }) => node);
+  return Map.groupBy(answered, ({ node }) => node);
 });
 
 /**

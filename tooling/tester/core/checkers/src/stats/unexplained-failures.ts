@@ -6,7 +6,6 @@
 import {
   type Call,
   countBefore,
-  groupBy,
   listFaults,
   type Operation,
   pairCalls,
@@ -30,7 +29,7 @@ export function findBrokenFunctions(
   const successes = calls.filter(({ completion }) => completion?.type === "ok");
   const working = new Set(successes.map(({ invocation }) => invocation.f));
   if (calls.every(({ invocation }) => working.has(invocation.f))) return new Set();
-  const successesByNode = groupBy(successes, ({ completion }) => completion && getNode(run, completion));
+  const successesByNode = Map.groupBy(successes, ({ completion }) => completion && getNode(run, completion));
   const concurrent = findConcurrentInvocations(calls);
   const broken = new Set<string>();
   for (const { invocation, completion } of calls) {

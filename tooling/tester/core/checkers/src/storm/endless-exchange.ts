@@ -17,7 +17,6 @@ import {
   fingerprintFields,
   fingerprintPayload,
   getOrAdd,
-  groupBy,
   isBetweenNodes,
   Journal,
   matchCopiesOf,
@@ -151,7 +150,7 @@ function listFirstLap(last: Hop | undefined): readonly SendEvent[] {
  */
 export function findCirculatingValue(run: Run, sample: readonly SendEvent[]): SendEvent | null {
   const requests = sample.filter((message) => !Journal.of(run).isReply(message));
-  const groupsOfCopies = [...groupBy(requests, fingerprintPayload).values()].filter(doAllSendersReceive);
+  const groupsOfCopies = [...Map.groupBy(requests, fingerprintPayload).values()].filter(doAllSendersReceive);
   const largestGroups = groupsOfCopies.toSorted((a, b) => b.length - a.length).slice(0, MAX_EXAMINED_VALUES);
   for (const finalCopies of largestGroups) {
     const circulating = confirmCirculation(run, finalCopies);
@@ -194,7 +193,7 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
  */
 export function isSentOnReceipt(run: Run, traffic: readonly SendEvent[], sample: SendEvent): boolean {
   const isCopy = matchCopiesOf(sample);
-  const copiesByLink = groupBy(traffic.filter(isCopy), ({ src, dest }) => `${src} ${dest}`);
+  const copiesByLink = Map.groupBy(traffic.filter(isCopy), ({ src, dest }) => `${src} ${dest}`);
   const journal = Journal.of(run);
   // In real time, a message may wait in a busy node's input. Its reply shows when the node handled it.
   const getHandlingTime = ({ message, position }: Delivery) =>
@@ -230,7 +229,7 @@ function measureMaxReactionDelay(copies: readonly SendEvent[]): Nanoseconds {
 }
 
 const groupRequestsByFields = perRun((run: Run) =>
-  groupBy(clientRequests(run), ({ request }) => fingerprintFields(request)),
+  Map.groupBy(clientRequests(run), ({ request }) => fingerprintFields(request)),
 );
 
 /** Counts the client requests with the same fields as `message`. Returns 0 if `message` has no fields. */

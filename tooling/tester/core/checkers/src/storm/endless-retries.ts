@@ -14,7 +14,6 @@
 
 import {
   fingerprintMessage,
-  groupBy,
   isBetweenNodes,
   Journal,
   maxBy,
@@ -59,8 +58,8 @@ export function findEndlessRetries(run: Run, sample: readonly SendEvent[]): Endl
   if (sample.length === 0) return null;
   const journal = Journal.of(run);
   const finalRequests = sample.filter((message) => journal.isRequest(message));
-  for (const [type, requests] of groupBy(finalRequests, typeOf)) {
-    const requestsByLink = groupBy(requests, ({ src, dest }) => `${src} ${dest}`);
+  for (const [type, requests] of Map.groupBy(finalRequests, typeOf)) {
+    const requestsByLink = Map.groupBy(requests, ({ src, dest }) => `${src} ${dest}`);
     const onBusiestLink = maxBy([...requestsByLink.values()], ({ length }) => length)?.[0];
     if (onBusiestLink === undefined || isEverAnswered(run, type)) continue;
     const { src, dest } = onBusiestLink;
@@ -81,7 +80,7 @@ function isEverAnswered(run: Run, type: string): boolean {
 
 /** @param sent - all messages of one type on the link */
 function examineLink(run: Run, sent: readonly SendEvent[]): EndlessRetries | null {
-  const pile = [...groupBy(sent, fingerprintMessage).values()];
+  const pile = [...Map.groupBy(sent, fingerprintMessage).values()];
   const [oldest = []] = pile;
   if (pile.length < MIN_PILE_SIZE || oldest.length < MIN_PILE_SIZE) return null;
   // Use only delivered copies, since the receiver could not have answered lost ones.

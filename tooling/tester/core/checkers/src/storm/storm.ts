@@ -17,7 +17,6 @@ import {
   countBefore,
   fingerprintFields,
   fingerprintMessage,
-  groupBy,
   involvesClient,
   isClient,
   Journal,
@@ -203,7 +202,7 @@ export function isCirculating({ first, comesBack }: Repetition): boolean {
 
 function findMostRepeated(run: Run, traffic: readonly SendEvent[]): SendEvent | null {
   const requests = traffic.filter((message) => !Journal.of(run).isReply(message));
-  const groups = groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), fingerprintMessage).values();
+  const groups = Map.groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), fingerprintMessage).values();
   const [largestGroup] = [...groups].toSorted((a, b) => b.length - a.length);
   return largestGroup?.[0] ?? null;
 }

@@ -1,5 +1,5 @@
 /** Unique ids: no two acknowledged ids may be equal (MAELSTROM.md 10.2). */
-import { type Datum, groupBy, type Operation, type Run } from "@gossip-glomers/trace";
+import type { Datum, Operation, Run } from "@gossip-glomers/trace";
 import { compareData } from "../datum/compare.ts";
 import { identityOf } from "../datum/identity.ts";
 import type { Verdict } from "../verdict.ts";
@@ -25,7 +25,7 @@ interface IdRange {
 export function checkUniqueness(run: Run): Verdict<UniqueIdsAnalysis> {
   const operations = run.history.filter(({ f, process }) => f === "generate" && process !== "nemesis");
   const acknowledged = operations.filter(({ type }) => type === "ok");
-  const byId = groupBy(acknowledged, ({ value }) => identityOf(value));
+  const byId = Map.groupBy(acknowledged, ({ value }) => identityOf(value));
   const duplicates = [...byId.values()].filter((group) => group.length > 1);
   const { range, incomparable } = findRange(acknowledged);
   return {

@@ -5,7 +5,7 @@
  * The usual path of an explanation is: a `Cause` (cause.ts), a `FindingCase` (build-case.ts), a `Finding`.
  */
 
-import { groupBy, lazily, type Nanoseconds, type Run, type SourceLocation } from "@gossip-glomers/trace";
+import { lazily, type Nanoseconds, type Run, type SourceLocation } from "@gossip-glomers/trace";
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
@@ -144,7 +144,7 @@ export function buildFindingsByNode<Anomaly>(
   getNode: (anomaly: Anomaly) => string | undefined,
   explain: (anomaly: Anomaly) => FindingCase,
 ): readonly Finding[] {
-  return [...groupBy(anomalies, getNode).values()].flatMap((ofNode) => {
+  return [...Map.groupBy(anomalies, getNode).values()].flatMap((ofNode) => {
     const cases = ofNode.slice(0, MAX_DETAILED_CASES).map((anomaly) => () => explain(anomaly));
     return buildFindings(run, kind, severity, cases, { omittedCount: ofNode.length - cases.length });
   });

@@ -4,7 +4,7 @@
  */
 
 import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
-import { groupBy, type NodeFaultEvent, type Run } from "@gossip-glomers/trace";
+import type { NodeFaultEvent, Run } from "@gossip-glomers/trace";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { explainBlockedHandler } from "./blocked-handler.ts";
@@ -30,7 +30,7 @@ export function explainConcurrencyFaults(
 ): readonly Finding[] {
   const explained = faults.flatMap((event) => explainFault(run, event) ?? []);
   const findings: Finding[] = [];
-  for (const group of groupBy(explained, ({ findingKey }) => findingKey).values()) {
+  for (const group of Map.groupBy(explained, ({ findingKey }) => findingKey).values()) {
     const [first] = group;
     if (first === undefined || first.event.fault.fault === "repeated") continue;
     const severity = errors.has(first.event) ? "error" : "warning";

@@ -5,7 +5,7 @@
  */
 
 import { RACE_REPORT_START } from "@gossip-glomers/checkers";
-import { groupBy, type Nanoseconds, type Run } from "@gossip-glomers/trace";
+import type { Nanoseconds, Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -56,7 +56,7 @@ export function explainLoggedRaces(run: Run): readonly Finding[] {
   reports.sort((a, b) => a.at - b.at);
   const cases: FindingCase[] = [];
   // All nodes run the same code, so they report the same pairs of lines. Each pair is shown once.
-  for (const [earliest] of groupBy(reports, identifyRacingLines).values()) {
+  for (const [earliest] of Map.groupBy(reports, identifyRacingLines).values()) {
     const findingCase = earliest === undefined ? null : explainReport(earliest);
     if (findingCase !== null) cases.push(findingCase);
   }

@@ -3,7 +3,7 @@
  * is then unchecked.
  */
 
-import { type Call, groupBy, type Run } from "@gossip-glomers/trace";
+import type { Call, Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { nameNode } from "../evidence/operations.ts";
@@ -17,7 +17,7 @@ export function warnOfFailedFinalReads(run: Run, finalReads: readonly Call[]): r
     return buildFindings(run, "no-final-read", "warning", [{ headline: phrase("no-final-read") }]);
   }
   const cases: FindingCase[] = [];
-  for (const [node, reads] of groupBy(finalReads, ({ invocation }) => nameNode(run, invocation))) {
+  for (const [node, reads] of Map.groupBy(finalReads, ({ invocation }) => nameNode(run, invocation))) {
     const [first] = reads;
     if (first === undefined || reads.some(isSuccessful)) continue;
     const { invocation, completion } = first;

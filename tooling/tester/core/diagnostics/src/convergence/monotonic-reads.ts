@@ -3,7 +3,7 @@
  * consistency allows this. But if a replica merges correctly, its value can decrease only after a kill.
  */
 
-import { countBefore, groupBy, type Operation, type Run } from "@gossip-glomers/trace";
+import { countBefore, type Operation, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type LazyCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
@@ -31,7 +31,7 @@ export function warnOfNonmonotonicReads<T extends Read>(
   describeLoss: (earlier: T, later: T, node: string) => HeadlinePhrase | undefined,
 ): readonly Finding[] {
   const cases: LazyCase[] = [];
-  for (const [node, ofNode] of groupBy(reads, ({ completion }) => nameNode(run, completion))) {
+  for (const [node, ofNode] of Map.groupBy(reads, ({ completion }) => nameNode(run, completion))) {
     for (const later of ofNode) {
       const earlier =
         ofNode[countBefore(ofNode, ({ completion }) => completion.index, later.invocation.index) - 1];

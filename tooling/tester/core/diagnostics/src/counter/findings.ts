@@ -14,7 +14,7 @@ import {
   type JudgedRead,
   totalOf,
 } from "@gossip-glomers/checkers";
-import { groupBy, isService, type Operation, type Run } from "@gossip-glomers/trace";
+import { isService, type Operation, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { hasFailed, listHandlerExchanges } from "../evidence/handler-exchanges.ts";
@@ -51,7 +51,7 @@ export function explainCounter(run: Run, analysis: CounterAnalysis): readonly Fi
   const wrong = analysis.finalReads.filter(({ valid }) => valid === false);
   if (wrong.length === 0) return [...explainEarlierReads(run, analysis), ...warnOfCounter(run, analysis)];
   // Report each wrong total once, even if several nodes returned it.
-  const readsByTotal = groupBy(wrong, ({ read }) => `${totalOf(read)}`);
+  const readsByTotal = Map.groupBy(wrong, ({ read }) => `${totalOf(read)}`);
   const cases = [...readsByTotal.values()].flatMap(
     (reads) => buildWrongTotalCase(run, analysis, reads) ?? [],
   );

@@ -9,7 +9,7 @@
  * ../causes/service-updates.ts words each of them. This file picks the update that did the harm.
  */
 
-import { groupBy, Journal, type Run } from "@gossip-glomers/trace";
+import { Journal, type Run } from "@gossip-glomers/trace";
 import { explainRestart } from "../causes/restart.ts";
 import { explainOverwrite } from "../causes/service-updates.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
@@ -24,7 +24,7 @@ export function explainLostUpdate(run: Run): Cause | undefined {
   const overOtherNode = uninformedWrites.filter(({ node, previousUpdate }) => previousUpdate?.node !== node);
   // The last update of each key matters most. If a node keeps its sum in memory, its next write repairs any
   // earlier loss.
-  const updatesByKey = [...groupBy(updates, nameEntry).values()];
+  const updatesByKey = [...Map.groupBy(updates, nameEntry).values()];
   const lastUpdates = new Set(updatesByKey.map((ofKey) => ofKey.at(-1)));
   // In a run without negative adds, a decrease proves that an add was lost.
   const onlyGrows = !hasDecrements(listAdds(run));

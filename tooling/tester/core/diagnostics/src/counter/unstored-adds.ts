@@ -10,7 +10,7 @@
  * node batches adds in the background. The outcome of every add and update must be known, and each node must
  * store its own adds. If the total is too low, only a node that stored too little is blamed, and vice versa.
  */
-import { bodyField, countBefore, groupBy, Journal, type Run } from "@gossip-glomers/trace";
+import { bodyField, countBefore, Journal, type Run } from "@gossip-glomers/trace";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import { listHandlerExchanges } from "../evidence/handler-exchanges.ts";
 import { listAftermath } from "../evidence/request-trail.ts";
@@ -108,7 +108,7 @@ function explainImbalance(run: Run, balance: Balance): Cause {
 function citeMisstoredAdd(run: Run, { node, changes }: Balance): Pick<Cause, "cited" | "isInternal"> {
   const adds = listAddsAt(run, node).filter(({ delta }) => delta !== 0);
   const stored = changes.filter(({ call }) => call.isOk);
-  const changesByRequest = groupBy(changes, ({ call }) => call.request);
+  const changesByRequest = Map.groupBy(changes, ({ call }) => call.request);
   for (const add of adds.slice(findLastBalancedIndex(run, adds, stored))) {
     const exchanges = listHandlerExchanges(run, add.operation);
     const own = exchanges.flatMap(({ request }) => changesByRequest.get(request) ?? []);

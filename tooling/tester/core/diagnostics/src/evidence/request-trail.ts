@@ -9,7 +9,6 @@
 import {
   clientRequests,
   findOutcome,
-  groupBy,
   isClient,
   isService,
   Journal,
@@ -133,8 +132,8 @@ export function findRepeatedCall(
   const lateCalls = Journal.of(run)
     .sentDuring(request.dest, halfTime, until)
     .filter((call) => ownCalls.has(call) || !(servesPeer(call) || mayServeOther(call)));
-  const copiesByKind = groupBy(lateCalls, identifyCall);
-  const ownByKind = groupBy(calls, identifyCall);
+  const copiesByKind = Map.groupBy(lateCalls, identifyCall);
+  const ownByKind = Map.groupBy(calls, identifyCall);
   const repeated = calls.filter((call) => {
     const copyCount = copiesByKind.get(identifyCall(call))?.length ?? 0;
     const ownCount = ownByKind.get(identifyCall(call))?.length ?? 0;

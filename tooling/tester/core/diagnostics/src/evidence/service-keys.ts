@@ -14,7 +14,6 @@
  */
 import {
   bodyField,
-  groupBy,
   isClient,
   isKvService,
   perRun,
@@ -69,7 +68,7 @@ function toTemplate(serviceKey: string): string {
  */
 const inferKeyIndexes = perRun((run): ReadonlyMap<string, number> => {
   const keyIndexes = new Map<string, number>();
-  for (const [template, updates] of groupBy(listUpdates(run), (update) => update.template)) {
+  for (const [template, updates] of Map.groupBy(listUpdates(run), (update) => update.template)) {
     if (updates.length < MIN_UPDATES) continue;
     const followsClients = (index: number) =>
       updates.filter(({ matches }) => matches[index]).length >= MIN_MATCHING_SHARE * updates.length;

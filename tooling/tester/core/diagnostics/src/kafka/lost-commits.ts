@@ -9,7 +9,7 @@
  * so we expect a node to list another node's commit only in the final phase, and only if the commit is old.
  */
 
-import { countBefore, groupBy, type Nanoseconds, type Run } from "@gossip-glomers/trace";
+import { countBefore, type Nanoseconds, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import {
@@ -68,7 +68,7 @@ function explainUnlisted(
 
 function findLostCommits(run: Run, key: string, isDue: IsDue): readonly LostCommit[] {
   const commits = (groupExchangesByKey(run).get(key) ?? []).filter(({ type }) => type === "commit_offsets");
-  const commitsByOffset = groupBy(commits, ({ offset }) => offset);
+  const commitsByOffset = Map.groupBy(commits, ({ offset }) => offset);
   const acknowledged = commits.filter(isAcknowledged).sort((a, b) => a.reply.id - b.reply.id);
   // The commits that were acknowledged before the current listing began. No later commit can be due.
   const lowestFirst: AcknowledgedExchange[] = [];

@@ -13,7 +13,7 @@
  * that returns its case, and call it in `findPollPattern`.
  */
 
-import { bodyField, groupBy, isExactList, type Run, senderOf } from "@gossip-glomers/trace";
+import { bodyField, isExactList, type Run, senderOf } from "@gossip-glomers/trace";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
 import {
@@ -67,7 +67,7 @@ function explainConstantOffset(run: Run): FindingCase | undefined {
   const sends = [...groupExchangesByKey(run).keys()].flatMap((key) => listAcknowledged(run, "send", key));
   const offset = sends[0]?.offset ?? null;
   if (offset === null || sends.some((send) => send.offset !== offset)) return undefined;
-  const logs = [...groupBy(sends, ({ node, key }) => `${node} ${key}`).values()];
+  const logs = [...Map.groupBy(sends, ({ node, key }) => `${node} ${key}`).values()];
   const [first, ...later] = logs.find((log) => log.length >= MIN_EXAMPLES) ?? [];
   if (first === undefined) return undefined;
   // Require sends that do not overlap. Concurrent sends may share an offset through a race, which is a

@@ -6,7 +6,7 @@
  * consistent, because the read can be ordered between the writes. A finding mentions that as a detail.
  */
 import { type ClientRegisterOp, identityOf, isSameDatum } from "@gossip-glomers/checkers";
-import { type Datum, groupBy } from "@gossip-glomers/trace";
+import type { Datum } from "@gossip-glomers/trace";
 
 /** Limits the search to about 30 ms, since the result is only a detail. */
 const MAX_STATES = 3_000;
@@ -22,7 +22,7 @@ interface State {
 
 /** Searches depth-first for a valid order. Gives up and returns false after `MAX_STATES` states. */
 export function isSequentiallyConsistent(ops: readonly ClientRegisterOp[]): boolean {
-  const sessions = [...groupBy(ops, ({ end }) => end.process).values()];
+  const sessions = [...Map.groupBy(ops, ({ end }) => end.process).values()];
   const visited = new Set<string>();
   const stack: State[] = [{ value: null, progress: sessions.map(() => 0) }];
   while (visited.size < MAX_STATES) {

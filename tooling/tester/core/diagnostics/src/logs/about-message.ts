@@ -9,7 +9,6 @@
  */
 import {
   type ClientRequest,
-  groupBy,
   isBetweenNodes,
   isClient,
   Journal,
@@ -68,7 +67,7 @@ function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[]
   const entries = listEntriesWhileOpen(run, request).filter(
     (entry) => saysSomething(entry) && findCountedError(run, entry) === null,
   );
-  const groups = [...groupBy(entries, ({ line }) => withoutNumbers(line)).values()];
+  const groups = [...Map.groupBy(entries, ({ line }) => withoutNumbers(line)).values()];
   const related = groups.filter((group) => !group.every((entry) => followsPeerRequest(run, entry)));
   return related.sort((a, b) => b.length - a.length)[0] ?? [];
 }

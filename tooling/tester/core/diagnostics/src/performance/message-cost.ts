@@ -13,7 +13,6 @@
  */
 
 import {
-  groupBy,
   involvesClient,
   isBetweenNodes,
   isDefaultNodeName,
@@ -75,7 +74,7 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
 }
 
 function describeCostPerValue(messages: readonly SendEvent[], valueCount: number): Phrase {
-  const byType = groupBy(messages, (message) => typeOf(message) || "other");
+  const byType = Map.groupBy(messages, (message) => typeOf(message) || "other");
   const costs = [...byType]
     .filter(([, sameType]) => sameType.length >= messages.length * MIN_LISTED_TYPE_SHARE)
     .map(([type, sameType]) => ({ type, perValue: sameType.length / valueCount }))

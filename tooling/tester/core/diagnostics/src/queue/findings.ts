@@ -10,7 +10,7 @@ import {
   readErrorName,
   type UnexpectedElement,
 } from "@gossip-glomers/checkers";
-import { type Call, type Datum, groupBy, printEdn, type Run } from "@gossip-glomers/trace";
+import { type Call, type Datum, printEdn, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -25,7 +25,7 @@ const MAX_ELEMENT_CHARS = 20;
 export function explainQueue(run: Run, { lost, undrained, unexpected }: QueueAnalysis): readonly Finding[] {
   const lostCases = lost.map((element) => () => explainLostElement(run, element));
   const findings = [...buildFindings(run, "lost-element", "error", lostCases)];
-  for (const [kind, elements] of groupBy(unexpected, (element) => element.kind)) {
+  for (const [kind, elements] of Map.groupBy(unexpected, (element) => element.kind)) {
     const cases = elements.map((element) => () => explainUnexpectedElement(run, element));
     findings.push(...buildFindings(run, kind, "error", cases));
   }

@@ -1,7 +1,7 @@
 /** Indexes the reads of a set by the node that answered them. */
 
 import { type ElementTimeline, type Identity, identityOf, type SetRead } from "@gossip-glomers/checkers";
-import { groupBy, type Run } from "@gossip-glomers/trace";
+import type { Run } from "@gossip-glomers/trace";
 import { nameNode } from "../evidence/operations.ts";
 
 interface LastRead {
@@ -15,7 +15,7 @@ export class NodeReads {
   readonly #lastReads: LastRead[] = [];
 
   constructor(run: Run, reads: readonly SetRead[]) {
-    this.#byNode = groupBy(reads, ({ completion }) => nameNode(run, completion));
+    this.#byNode = Map.groupBy(reads, ({ completion }) => nameNode(run, completion));
     for (const readsOfNode of this.#byNode.values()) {
       const read = readsOfNode.at(-1);
       if (read !== undefined) this.#lastReads.push({ read, elements: new Set(read.values.map(identityOf)) });

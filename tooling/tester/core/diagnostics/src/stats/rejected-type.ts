@@ -12,7 +12,6 @@ import {
   bodyField,
   clientRequests,
   findOutcome,
-  groupBy,
   hasFaults,
   isExactRecord,
   type Run,
@@ -69,7 +68,7 @@ export function explainRejectedTypes(run: Run): readonly Finding[] {
   const findings = explainExchanges(run, exchanges, null);
   if (findings.length > 0) return findings;
   const servedByAll = exchanges.filter(({ request }) => !LEADER_TYPES.has(typeOf(request)));
-  const byNode = [...groupBy(servedByAll, ({ request }) => request.dest)];
+  const byNode = [...Map.groupBy(servedByAll, ({ request }) => request.dest)];
   return byNode.flatMap(([node, ofNode]) => explainExchanges(run, ofNode, node));
 }
 
@@ -80,7 +79,7 @@ function listKeys(request: SendEvent): readonly string[] {
 
 /** @param node - the node that received all the requests, or null for the whole cluster */
 function explainExchanges(run: Run, exchanges: readonly Exchange[], node: string | null): readonly Finding[] {
-  const byType = [...groupBy(exchanges, ({ request }) => typeOf(request))];
+  const byType = [...Map.groupBy(exchanges, ({ request }) => typeOf(request))];
   // If every request type fails, no single handler is to blame. findings.ts reports that case.
   if (!byType.some(([, sameType]) => mostlySucceed(sameType))) return [];
   return byType.flatMap(([type, sameType]) => explainType(run, type, sameType, node));
@@ -97,7 +96,7 @@ function explainType(
   exchanges: readonly Exchange[],
   node: string | null,
 ): readonly Finding[] {
-  const byCode = [...groupBy(exchanges, readErrorCode)].filter(([code]) => code !== null);
+  const byCode = [...Map.groupBy(exchanges, readErrorCode)].filter(([code]) => code !== null);
   // A new client polls no keys, which succeeds even on a node that cannot read its logs.
   const telling = exchanges.filter(({ request }) => type !== "poll" || listKeys(request).length > 0);
   const isDominant = ({ length }: readonly Exchange[]) =>

@@ -10,7 +10,6 @@
 import {
   findDisturbance,
   fingerprintFields,
-  groupBy,
   isBetweenNodes,
   isService,
   Journal,
@@ -122,7 +121,7 @@ function listInputs(run: Run, moment: Moment, writes: readonly Write[], key?: st
     .slice(-MAX_SEARCHED_INPUTS)
     .map(({ message }) => message)
     .filter(isBetweenNodes);
-  const series = groupBy(received.reverse(), (message) => nameSeries(run, message));
+  const series = Map.groupBy(received.reverse(), (message) => nameSeries(run, message));
   const concernsKey = (message: SendEvent): boolean => key === undefined || mayCarry(message, key);
   const latest = [...series.values()].flatMap((messages) => messages.find(concernsKey) ?? []);
   const disturbed = latest.filter((message) => findDisturbance(run, message) !== undefined);

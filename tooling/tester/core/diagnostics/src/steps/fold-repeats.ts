@@ -8,7 +8,7 @@
  *
  * Invariant: each event is either drawn or counted, by exactly one step of its series.
  */
-import { flattenFields, groupBy, type Nanoseconds, type SendEvent } from "@gossip-glomers/trace";
+import { flattenFields, type Nanoseconds, type SendEvent } from "@gossip-glomers/trace";
 import type { Step } from "../finding/story.ts";
 
 /** A message, a request with its immediate reply, or a fault. */
@@ -67,7 +67,7 @@ const STEP_LIMITS = [Number.POSITIVE_INFINITY, 3, 2, 1];
 export function foldRepeats(events: readonly Foldable[], maxSteps: number): readonly Fold[] | null {
   const distinct = foldEqualEvents(events);
   const messages = distinct.filter(({ first }) => first.series !== null && !first.isInput);
-  const groups = [...groupBy(messages, ({ epoch, first }) => `${epoch} ${first.series}`).values()];
+  const groups = [...Map.groupBy(messages, ({ epoch, first }) => `${epoch} ${first.series}`).values()];
   const unsplit = groups.map((folds) => ({ folds, isSteady: false }));
   for (const stretches of [groups.flatMap(splitAtChanges), unsplit]) {
     for (const limit of STEP_LIMITS) {

@@ -12,7 +12,6 @@ import {
   bodyField,
   exchangeOf,
   fingerprintFields,
-  groupBy,
   isService,
   Journal,
   type Operation,
@@ -216,7 +215,7 @@ function hasPart(node: string, steps: readonly Step[]): boolean {
 }
 
 function keepFirst<Item>(items: readonly Item[], identify: (item: Item) => string): readonly Item[] {
-  return [...groupBy(items, identify).values()].flatMap((group) => group.slice(0, 1));
+  return [...Map.groupBy(items, identify).values()].flatMap((group) => group.slice(0, 1));
 }
 
 /**

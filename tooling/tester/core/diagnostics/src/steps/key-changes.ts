@@ -2,7 +2,7 @@
  * Finds the updates to a service key between the story's steps about that key. Without them, a story could
  * show two successful cas from 10 to 11 in a row, as if the service were broken.
  */
-import { groupBy, type Run } from "@gossip-glomers/trace";
+import type { Run } from "@gossip-glomers/trace";
 import { findServiceCall, listChangesBefore, type ServiceCall } from "../evidence/service-calls.ts";
 import type { Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -20,7 +20,7 @@ export function addKeyChanges(run: Run, steps: readonly Step[], key?: string): r
 }
 
 export function quoteUndrawnChanges(run: Run, steps: readonly Step[]): readonly Phrase[] {
-  const changesByKey = groupBy(listUndrawnChanges(run, steps), ({ key }) => key);
+  const changesByKey = Map.groupBy(listUndrawnChanges(run, steps), ({ key }) => key);
   return [...changesByKey].map(([json, { length }]) =>
     phrase("detail-undrawn-changes", { serviceKey: { json }, count: length }),
   );

@@ -8,7 +8,6 @@ import {
   type Fault,
   findDisturbance,
   getOrAdd,
-  groupBy,
   involvesClient,
   listTouchedMessages,
   type Nanoseconds,
@@ -91,9 +90,9 @@ export function quoteTouchedMessages(
   );
   const blamesLoss = steps.some(({ role, isGuilty }) => role === "lost" && (isGuilty || isFollowedByWait));
   const quotes: Phrase[] = [];
-  for (const [kind, messages] of groupBy(undrawn, (message) => findDisturbance(run, message)?.kind)) {
+  for (const [kind, messages] of Map.groupBy(undrawn, (message) => findDisturbance(run, message)?.kind)) {
     if (kind === undefined || (kind === "lost" && blamesLoss)) continue;
-    const groups = [...groupBy(messages, typeOf)].map(([type, sameType]) => ({
+    const groups = [...Map.groupBy(messages, typeOf)].map(([type, sameType]) => ({
       type,
       count: sameType.length,
       links: [...new Set(sameType.map((message) => `${senderOf(message)}→${message.dest}`))],

@@ -13,7 +13,6 @@ import {
   exchangeOf,
   findDisturbance,
   fingerprintFields,
-  groupBy,
   involvesClient,
   isKvService,
   Journal,
@@ -148,7 +147,7 @@ function appendRepeats(step: Step, { first, repeats }: Fold): Step {
   const last = repeats.at(-1);
   if (last === undefined) return step;
   const otherClients: { client: string; count: number }[] = [];
-  for (const [client, { length }] of groupBy(repeats, (event) => event.client)) {
+  for (const [client, { length }] of Map.groupBy(repeats, (event) => event.client)) {
     if (client !== undefined && client !== first.client) otherClients.push({ client, count: length });
   }
   return addClause(step, "step-repeated", {

@@ -26,7 +26,7 @@ import {
   type Transaction,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
-import { countBefore, getOrAdd, groupBy, Journal, listCrashes, type Run } from "@gossip-glomers/trace";
+import { countBefore, getOrAdd, Journal, listCrashes, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { findHandling } from "../evidence/handling.ts";
@@ -74,7 +74,9 @@ export function warnOfVanishedWrites(context: TransactionContext): readonly Find
 
   missed.sort((a, b) => a.read.transaction.completion.index - b.read.transaction.completion.index);
   // A write counts once, however many reads miss it.
-  const firstMisses = [...groupBy(missed, ({ write }) => write).values()].flatMap((all) => all.slice(0, 1));
+  const firstMisses = [...Map.groupBy(missed, ({ write }) => write).values()].flatMap((all) =>
+    all.slice(0, 1),
+  );
   const cases = firstMisses.map((miss) => () => explainMissedWrite(context, miss));
   return buildFindings(run, "vanished-write", "warning", cases);
 }

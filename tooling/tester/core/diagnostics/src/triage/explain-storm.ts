@@ -28,7 +28,6 @@ import {
   bodyField,
   findOutcome,
   fingerprintMessage,
-  groupBy,
   hasFaults,
   Journal,
   type Run,
@@ -211,7 +210,7 @@ function findResendingMistake(run: Run, mostRepeated: Repetition): ResendingMist
   const sent = Journal.of(run)
     .sentOnLink(src, dest)
     .filter((message) => typeOf(message) === type);
-  const groups = [...groupBy(sent, fingerprintMessage).values()].filter(
+  const groups = [...Map.groupBy(sent, fingerprintMessage).values()].filter(
     ({ length }) => length >= MIN_REPEATS,
   );
   for (const explain of [explainMissingPause, explainIgnoredAcknowledgements]) {

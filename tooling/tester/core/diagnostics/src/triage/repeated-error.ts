@@ -13,7 +13,7 @@
  * If the node's replies cease when the error begins, no-reply.ts reports both in one finding.
  */
 
-import { groupBy, type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/trace";
+import { type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
 import { describeThrownError } from "../crashes/crash.ts";
@@ -131,7 +131,7 @@ function listRepeatedErrors(
 
 /** Returns the first occurrence of each error that is repeated. */
 function pickRepeated(errors: readonly LoggedError[]): readonly LoggedError[] {
-  const groups = [...groupBy(errors, ({ message }) => withoutNumbers(message)).values()];
+  const groups = [...Map.groupBy(errors, ({ message }) => withoutNumbers(message)).values()];
   return groups.filter((group) => group.length >= MIN_OCCURRENCES).flatMap((group) => group.slice(0, 1));
 }
 

@@ -1,6 +1,6 @@
 /** Explains malformed requests to services, which the services themselves never report. */
 
-import { bodyField, groupBy, printExactJson, type Run, senderOf, typeOf } from "@gossip-glomers/trace";
+import { bodyField, printExactJson, type Run, senderOf, typeOf } from "@gossip-glomers/trace";
 import { findMalformedRequests, type MalformedRequest } from "@gossip-glomers/trace/service-requests";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
@@ -13,7 +13,7 @@ import { phrase } from "../wording/phrase.ts";
 export function explainServiceRequests(run: Run): readonly Finding[] {
   const identify = ({ request, rpc, missingFields }: MalformedRequest) =>
     [request.dest, rpc.type, typeOf(request) === rpc.type, missingFields[0]].join(" ");
-  return [...groupBy(findMalformedRequests(run), identify).values()].flatMap((repetitions) => {
+  return [...Map.groupBy(findMalformedRequests(run), identify).values()].flatMap((repetitions) => {
     const cases = repetitions.slice(0, 1).map((first) => explainRequest(run, first));
     return buildFindings(run, "malformed-request", "warning", cases, {
       omittedCount: repetitions.length - 1,

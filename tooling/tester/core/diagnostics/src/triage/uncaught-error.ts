@@ -12,7 +12,6 @@
  * The host attaches the structured data to the exception's first log line (`exception-log.ts`).
  */
 import {
-  groupBy,
   isFailedAssertion,
   Journal,
   type Run,
@@ -73,7 +72,7 @@ function groupMistakes(run: Run): readonly (readonly UncaughtError[])[] {
   const errors = [...listEntriesByNode(run).values()].flat().flatMap(readUncaughtError);
   errors.sort((a, b) => a.position - b.position);
   // One line may throw both an assertion error and another error.
-  return [...groupBy(errors, (each) => `${identifyError(each.error)} ${isAssertion(each)}`).values()];
+  return [...Map.groupBy(errors, (each) => `${identifyError(each.error)} ${isAssertion(each)}`).values()];
 }
 
 function isAssertion({ error }: UncaughtError): boolean {

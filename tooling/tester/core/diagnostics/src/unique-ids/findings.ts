@@ -1,6 +1,6 @@
 /** Explains duplicate ids, and ids that Maelstrom cannot compare. */
 import type { UniqueIdsAnalysis, Validity } from "@gossip-glomers/checkers";
-import { type Datum, exchangeOf, groupBy, type Operation, type Run } from "@gossip-glomers/trace";
+import { type Datum, exchangeOf, type Operation, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
@@ -64,7 +64,7 @@ function isLargeFloat(id: Datum): boolean {
 
 /** Prefers each node's first reply, because one node may repeat an id many times before another returns it. */
 function selectWitnesses(run: Run, operations: readonly Operation[]): readonly Operation[] {
-  const byNode = groupBy(operations, (operation) => findReplyingNode(run, operation));
+  const byNode = Map.groupBy(operations, (operation) => findReplyingNode(run, operation));
   const firstOfEachNode = [...byNode.values()].flatMap((ofNode) => ofNode.slice(0, 1));
   const candidates = new Set([...firstOfEachNode, ...operations.slice(0, MAX_SHOWN_OPERATIONS)]);
   return [...candidates].slice(0, MAX_SHOWN_OPERATIONS).sort((a, b) => a.index - b.index);

@@ -11,7 +11,6 @@ import { expandToLinks } from "@gossip-glomers/simulator/vocabulary";
 import {
   type CrashPoint,
   type Fault,
-  groupBy,
   isService,
   isVector,
   listFaults,
@@ -68,7 +67,7 @@ function hasLink(run: Run, { targets }: ScriptedFault, nodes: readonly string[])
 const listReceivers = perRun((run) => new Set([...run.messages.values()].map(({ dest }) => dest)));
 
 const groupMessagesByLink = perRun((run) =>
-  groupBy([...run.messages.values()], ({ src, dest }) => `${src}->${dest}`),
+  Map.groupBy([...run.messages.values()], ({ src, dest }) => `${src}->${dest}`),
 );
 
 function mayHaveHitMessage(run: Run, fault: ScriptedFault, nodes: readonly string[]): boolean {

@@ -1,6 +1,6 @@
 /** Infers a bank's initial total from its reads, because a history does not record it. */
 import { toJson } from "@gossip-glomers/checkers";
-import { groupBy, type Operation } from "@gossip-glomers/trace";
+import type { Operation } from "@gossip-glomers/trace";
 
 export interface InferredTotal {
   readonly total: number;
@@ -23,7 +23,7 @@ export function inferTotal(history: readonly Operation[]): InferredTotal | null 
   const isBeforeTransfers = initialTotals.length > 0;
   const totals = isBeforeTransfers ? initialTotals : listTotals(history);
   let best: InferredTotal | null = null;
-  for (const [total, agreeing] of groupBy(totals, (each) => each)) {
+  for (const [total, agreeing] of Map.groupBy(totals, (each) => each)) {
     if (best !== null && agreeing.length <= best.agreeingCount) continue;
     best = { total, agreeingCount: agreeing.length, readCount: totals.length, isBeforeTransfers };
   }

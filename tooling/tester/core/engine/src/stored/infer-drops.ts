@@ -10,7 +10,6 @@
 import {
   type DropEvent,
   type Fault,
-  groupBy,
   listFaults,
   type Nanoseconds,
   type Operation,
@@ -27,7 +26,7 @@ export function inferDrops(
 ): readonly DropEvent[] {
   const faults = listFaults(runOfHistory(history));
   if (faults.length === 0) return [];
-  const queues = [...groupBy(sent, ({ dest }) => dest).values()];
+  const queues = [...Map.groupBy(sent, ({ dest }) => dest).values()];
   return queues.flatMap((queue) => inferDropsInQueue(queue, faults, receivedIds));
 }
 

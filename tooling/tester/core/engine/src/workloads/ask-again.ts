@@ -35,7 +35,6 @@ import {
 import {
   type Datum,
   type ExactRecord,
-  groupBy,
   isExactRecord,
   isVector,
   keyword,
@@ -125,7 +124,7 @@ function askAfterErrors(finalPhase: FinalPhase, renewals: Renewals, options: Fin
     if (unserved.length === 0 || hasAlreadyFailed(finalPhase, options, history)) return phases();
     const firstNewValue = findValueAfterCopies(history);
     const stages: Generator[] = [];
-    for (const [type, requests] of groupBy(unserved, ({ body }) => String(body.type))) {
+    for (const [type, requests] of Map.groupBy(unserved, ({ body }) => String(body.type))) {
       const renewal = renewals[type];
       const [first] = requests;
       if (first === undefined || renewal === undefined || renewal.hasSucceededEarlier === true) continue;

@@ -3,7 +3,6 @@ import type { FailureSubject } from "@gossip-glomers/diagnostics";
 import {
   type ExecutedLine,
   type Execution,
-  groupBy,
   isExactRecord,
   printExactJson,
   type Run,
@@ -111,7 +110,7 @@ function listForwarders(writer: Execution, { executions, run, goal }: Search): E
   const startups = local.filter((other) => isSetup(other, run) && isReader(other) && mayRepeat(other));
   if (isStranded && startups.length > 0) return startups;
   const forwarders: Execution[] = [];
-  for (const runs of groupBy(isStranded ? timers : readers, toEntryKey).values()) {
+  for (const runs of Map.groupBy(isStranded ? timers : readers, toEntryKey).values()) {
     const later = runs.filter((other) => getStart(other) > getStart(writer));
     const next =
       later.find((other) => sendsTo(other, goal)) ??

@@ -1,6 +1,6 @@
 /** Folds loops and repeated calls, so that each line is listed in the iteration relevant to the failure. */
 import type { FailureSubject } from "@gossip-glomers/diagnostics";
-import { type ExecutedLine, type Execution, groupBy, type Run } from "@gossip-glomers/trace";
+import type { ExecutedLine, Execution, Run } from "@gossip-glomers/trace";
 import { keepSubjectIterations } from "./follow-subject.ts";
 import type { LineTree, Subtree } from "./line-tree.ts";
 import {
@@ -98,12 +98,12 @@ function chooseVisits(
 
   required.forEach(show);
   const pickVisit = createVisitPicker(lines, pivot);
-  for (const visits of groupBy(lines, toFoldKey).values()) {
+  for (const visits of Map.groupBy(lines, toFoldKey).values()) {
     if (visits.some((line) => shown.has(line))) continue;
     const candidates = visits.some(hasFact)
       ? visits.filter(hasFact)
       : visits.filter((line) => !listNew(line).some(isConcurrent));
-    const byDistance = groupBy(candidates, (line) => listNew(line).length);
+    const byDistance = Map.groupBy(candidates, (line) => listNew(line).length);
     const picked = pickVisit(byDistance.get(Math.min(...byDistance.keys())) ?? [], visits);
     if (picked !== undefined) show(picked);
   }
@@ -157,7 +157,7 @@ function findPivot(
   anchor: ExecutedLine,
   cited: readonly number[],
 ): ExecutedLine {
-  const linesBySource = groupBy(lines, toFoldKey);
+  const linesBySource = Map.groupBy(lines, toFoldKey);
   const isRepeated = (line: ExecutedLine): boolean => (linesBySource.get(toFoldKey(line))?.length ?? 0) > 1;
   if (isRepeated(anchor) || isInInterference(anchor) || stopsResending(anchor)) return anchor;
   // Count the body of a repeated `if` as part of the loop, even if it ran only once.

@@ -1,6 +1,6 @@
 /** Finds the lines of an execution that are about the key or the lost value of a failure. */
 import type { FailureSubject } from "@gossip-glomers/diagnostics";
-import { bodyField, type ExecutedLine, groupBy, type Run, type SendEvent } from "@gossip-glomers/trace";
+import { bodyField, type ExecutedLine, type Run, type SendEvent } from "@gossip-glomers/trace";
 import type { LineTree } from "./line-tree.ts";
 
 /**
@@ -30,7 +30,7 @@ export function keepSubjectIterations(
 ): readonly ExecutedLine[] {
   const kept = new Set(lines);
   const subtrees = new Set(lines.flatMap((line) => tree.listSubtrees(line)));
-  for (const siblings of groupBy(subtrees, ({ key }) => key).values()) {
+  for (const siblings of Map.groupBy(subtrees, ({ key }) => key).values()) {
     const iterations = siblings.map((subtree) => subtree.lines.filter((line) => kept.has(line)));
     const others = iterations.filter((iteration) => !isAboutSubject(iteration, subject, run));
     const dropped = others.flat();

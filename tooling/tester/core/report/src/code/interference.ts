@@ -6,7 +6,6 @@ import {
   bodyField,
   type ExecutedLine,
   type Execution,
-  groupBy,
   type InterferencePart,
   isService,
   Journal,
@@ -74,7 +73,7 @@ export function findCulprit(
 function endsWithRejectedCas({ lines }: Execution, run: Run): boolean {
   const exchanged = lines.flatMap(({ messages }) => messages).flatMap((id) => run.messages.get(id) ?? []);
   const requests = exchanged.filter((sent) => isService(sent.dest) && bodyField(sent, "type") === "cas");
-  const byKey = groupBy(requests, (request) => printExactJson(bodyField(request, "key") ?? null));
+  const byKey = Map.groupBy(requests, (request) => printExactJson(bodyField(request, "key") ?? null));
   return [...byKey.values()].some((attempts) => {
     const last = attempts.reduce((a, b) => (a.id > b.id ? a : b));
     const reply = Journal.of(run).replyTo(last);

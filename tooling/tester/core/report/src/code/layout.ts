@@ -2,7 +2,7 @@
  * Arranges the selected lines as rows, for the terminal and the page. On each node, the rows are in the order
  * in which they ran. So an execution is split into several passages if another one ran while it waited.
  */
-import { type ExecutedLine, type Execution, groupBy, type RunCode } from "@gossip-glomers/trace";
+import type { ExecutedLine, Execution, RunCode } from "@gossip-glomers/trace";
 import { placeArrivals } from "./arrivals.ts";
 import type { Excerpt } from "./fold-loops.ts";
 import { type Nesting, nestLines } from "./nesting.ts";
@@ -155,7 +155,7 @@ function splitIntoPassages(
 
   function listArrivalRows(index: number): Row[] {
     const here = arrivals.filter((arrival) => arrival.index === index);
-    return [...groupBy(here, ({ sender }) => sender)].map(([line, replies]) => ({
+    return [...Map.groupBy(here, ({ sender }) => sender)].map(([line, replies]) => ({
       kind: "arrival",
       line,
       ids: replies.map(({ id }) => id),

@@ -4,7 +4,6 @@ import {
   type ExecutedLine,
   type Execution,
   getOrAdd,
-  groupBy,
   isService,
   printExactJson,
   type Run,
@@ -29,8 +28,8 @@ export class Links {
 
   constructor(executions: readonly Execution[], run: Run) {
     this.#run = run;
-    this.#byNode = groupBy(executions, ({ node }) => node);
-    this.#handlers = groupBy(executions, ({ message }) => message);
+    this.#byNode = Map.groupBy(executions, ({ node }) => node);
+    this.#handlers = Map.groupBy(executions, ({ message }) => message);
     const sites = executions.flatMap((execution) =>
       listStatements(execution).map((line) => ({ execution, line })),
     );
@@ -69,7 +68,7 @@ export class Links {
       const earlier = (this.#stores.get(name) ?? []).filter(
         ({ execution, line }) => execution !== reader.execution && (line.order ?? 0) < order,
       );
-      for (const visits of groupBy(earlier, ({ line }) => formatSource(line)).values()) {
+      for (const visits of Map.groupBy(earlier, ({ line }) => formatSource(line)).values()) {
         // Prefer a visit that changed the state. With gossip, the latest visit is often a redundant merge,
         // long after the real change.
         const changes = visits.filter(({ line }) => changesState(line));

@@ -1,5 +1,5 @@
 /** Indents each listed line by its calls and blocks, and says where a function's lines begin. */
-import { type ExecutedLine, type Execution, groupBy, type RunCode } from "@gossip-glomers/trace";
+import type { ExecutedLine, Execution, RunCode } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
 import { measureDepths, quoteSource } from "./describe-code.ts";
 import type { Excerpt } from "./fold-loops.ts";
@@ -26,7 +26,7 @@ export function nestLines(
   const getRecordedCall = (line: ExecutedLine): TreeCall | undefined =>
     line.call === undefined ? undefined : tree.getCall(line);
   const depths = new Map<ExecutedLine, number>();
-  for (const inCall of groupBy(lines, getRecordedCall).values()) {
+  for (const inCall of Map.groupBy(lines, getRecordedCall).values()) {
     const measured = measureDepths(code, inCall);
     for (const [index, line] of inCall.entries()) depths.set(line, measured[index] ?? 0);
   }

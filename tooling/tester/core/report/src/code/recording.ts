@@ -4,7 +4,6 @@ import {
   clientRequests,
   type Execution,
   findOutcome,
-  groupBy,
   isClient,
   isIgnored,
   isNode,
@@ -99,7 +98,7 @@ function listIgnoredRequests(run: Run): number[] {
   const requests = [...run.messages.values()].filter(
     (message) => isNode(message.dest) && Journal.of(run).isRequest(message),
   );
-  return [...groupBy(requests, typeOf).values()]
+  return [...Map.groupBy(requests, typeOf).values()]
     .filter((sameType) => sameType.every((request) => findOutcome(run, request).reply === undefined))
     .flatMap((sameType) => sameType.find((request) => isUnanswered(run, request))?.id ?? []);
 }

@@ -1,5 +1,5 @@
 /** The lines that have been chosen for a listing so far. */
-import { type ExecutedLine, type Execution, groupBy, isSameText } from "@gossip-glomers/trace";
+import { type ExecutedLine, type Execution, isSameText } from "@gossip-glomers/trace";
 import type { FoldCache } from "./dependences.ts";
 import type { Excerpt } from "./fold-loops.ts";
 import {
@@ -62,7 +62,7 @@ export class Selection {
    * Otherwise, the helpers that run first would use up `count` before any result is reached.
    */
   fillFromEnds(sites: readonly Site[], count: number): void {
-    const ranked = [...groupBy(sites, ({ execution }) => execution).values()].flatMap((own) =>
+    const ranked = [...Map.groupBy(sites, ({ execution }) => execution).values()].flatMap((own) =>
       own.map((site, index) => ({ site, distanceToEnd: own.length - index })),
     );
     const fromEnds = ranked.sort((a, b) => a.distanceToEnd - b.distanceToEnd).map(({ site }) => site);

@@ -1,5 +1,5 @@
 /** Lists the lines that may have caused a wrong value, except those that the recording rules out. */
-import { type ExecutedLine, type Execution, groupBy } from "@gossip-glomers/trace";
+import type { ExecutedLine, Execution } from "@gossip-glomers/trace";
 import { isBoilerplate } from "./boilerplate.ts";
 import type { FoldCache, FoldedExecution } from "./dependences.ts";
 import type { Excerpt, Focus } from "./fold-loops.ts";
@@ -101,7 +101,7 @@ function hasRejected(receiver: FoldedExecution, state: readonly string[], { run 
 
 /** Returns the given lines and their dependencies within the same executions. */
 function addInputs(sites: readonly Site[], folds: FoldCache): Site[] {
-  return [...groupBy(sites, ({ execution }) => execution)].flatMap(([execution, own]) => {
+  return [...Map.groupBy(sites, ({ execution }) => execution)].flatMap(([execution, own]) => {
     const folded = folds.fold(execution);
     const lines = own.map(({ line }) => line);
     return toSites(folded, [...folded.slice(lines)]);

@@ -17,7 +17,6 @@ import {
   type DatumRecord,
   type ExactJson,
   type ExactRecord,
-  groupBy,
   isExactList,
   isExactRecord,
   printEdn,
@@ -306,7 +305,7 @@ function summarizeRows(rows: readonly CheckRow[]): string {
   ).length;
   const unfinished = rows.filter(({ isUnfinished }) => isUnfinished).length;
   const sentences = [`${agreeing} of ${compared} stored verdicts agree with ours.`];
-  for (const [qualification, { length }] of groupBy(rows, (row) => row.qualification)) {
+  for (const [qualification, { length }] of Map.groupBy(rows, (row) => row.qualification)) {
     if (qualification === null) continue;
     sentences.push(`${pluralize(length, "run")} ${length === 1 ? "agrees" : "agree"} ${qualification}.`);
   }

@@ -6,7 +6,6 @@
  * is used once. So in an unchanged run, every message is its own counterpart.
  */
 import {
-  groupBy,
   involvesClient,
   isExactRecord,
   type Nanoseconds,
@@ -58,7 +57,7 @@ export class PinMatcher {
   constructor(network: PinnedNetwork, now: () => Nanoseconds) {
     this.#network = network;
     this.#now = now;
-    this.#unused = groupBy(network.pins, (pin) => toKey(pin, pin.type));
+    this.#unused = Map.groupBy(network.pins, (pin) => toKey(pin, pin.type));
   }
 
   /** Finds the counterpart of the message that is being sent. Call this before sampling its latency or delays. */

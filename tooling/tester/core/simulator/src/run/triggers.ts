@@ -6,7 +6,7 @@
  * "All File Systems Are Not Created Equal", OSDI 2014).
  */
 import type { CrashPoint, Datum, Nanoseconds } from "@gossip-glomers/trace";
-import { getOrAdd, groupBy, NEMESIS_OPERATIONS } from "@gossip-glomers/trace";
+import { getOrAdd, NEMESIS_OPERATIONS } from "@gossip-glomers/trace";
 import type { Clock, Scheduled } from "../clock/clock.ts";
 import type { OpSpec } from "../generator/generator.ts";
 import type { Cluster } from "./cluster.ts";
@@ -77,7 +77,7 @@ export class Triggers {
 
   /** Returns the node with the highest count of recent sends. This is often the leader. */
   findBusiestNode(): string | undefined {
-    const sendsByNode = [...groupBy(this.#recentSenders, (node) => node)];
+    const sendsByNode = [...Map.groupBy(this.#recentSenders, (node) => node)];
     return sendsByNode.sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
   }
 

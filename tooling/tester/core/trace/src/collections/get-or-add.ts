@@ -12,17 +12,3 @@ export function getOrAdd<K, V>(map: MapLike<K, V>, key: K, create: () => V): V {
   map.set(key, created);
   return created;
 }
-
-/** `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<K, T>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    // Create the array as `[item]` to save memory. Pushing to an empty array reserves 17 slots, and many
-    // groups have only one item.
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-}

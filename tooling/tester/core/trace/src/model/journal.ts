@@ -7,7 +7,7 @@
  */
 
 import { countBefore } from "../collections/count-before.ts";
-import { getOrAdd, groupBy } from "../collections/get-or-add.ts";
+import { getOrAdd } from "../collections/get-or-add.ts";
 import { lazily } from "../collections/lazily.ts";
 import type { Nanoseconds } from "../operation.ts";
 import { type SendEvent, senderOf } from "../trace/events.ts";
@@ -55,7 +55,7 @@ export class Journal {
   readonly #groups: (IdGroup | undefined)[] = [];
   readonly #bySender = new Map<string, SendEvent[]>();
   readonly #byReceiver = new Map<string, Delivery[]>();
-  readonly #getBySrc = lazily(() => groupBy([...this.#run.messages.values()], ({ src }) => src));
+  readonly #getBySrc = lazily(() => Map.groupBy([...this.#run.messages.values()], ({ src }) => src));
   readonly #getCorrelated = lazily(() => this.#correlate());
 
   private constructor(run: Run) {

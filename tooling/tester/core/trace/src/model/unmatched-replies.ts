@@ -11,7 +11,7 @@
  */
 
 import { countBefore } from "../collections/count-before.ts";
-import { getOrAdd, groupBy } from "../collections/get-or-add.ts";
+import { getOrAdd } from "../collections/get-or-add.ts";
 import { type ExactJson, printExactJson } from "../exact-json.ts";
 import type { SendEvent } from "../trace/events.ts";
 import { isClient } from "./address.ts";
@@ -66,13 +66,13 @@ export const findUnmatchedReplies: (run: Run) => readonly UnmatchedReply[] = per
   const requests = listClientRequests(messages);
   const unanswered = requests.filter((pending) => index.findAnswer(pending) === undefined);
   if (unanswered.length === 0) return [];
-  const requestsByClient = groupBy(requests, ({ request }) => request.src);
-  const byReceiver = groupBy(messages, ({ dest }) => dest);
+  const requestsByClient = Map.groupBy(requests, ({ request }) => request.src);
+  const byReceiver = Map.groupBy(messages, ({ dest }) => dest);
   // Leave out the answers to other clients. Each timeout starts a new client, whose msg_ids count from 1
   // again, so these answers would be candidates for every earlier timeout.
   const answers = new Set(requests.map((pending) => index.findAnswer(pending)));
   const others = messages.filter((message) => !answers.has(message));
-  const byInReplyTo = groupBy(others, (message) => bodyField(message, "in_reply_to"));
+  const byInReplyTo = Map.groupBy(others, (message) => bodyField(message, "in_reply_to"));
   const attributed = new Set<SendEvent>();
   const unmatched: UnmatchedReply[] = [];
   for (const pending of unanswered) {

@@ -2,7 +2,6 @@
  * Finds the write whose value a wrong reply returned. It matches state by object and key, so it needs no printed
  * values, and later writes of other keys do not hide it.
  */
-import { groupBy } from "@gossip-glomers/trace";
 import { contains, isWrite, observes } from "./accesses.ts";
 import type { Access, Draft, RunRecords } from "./drafts.ts";
 import { isInReply, isRelative, isUnchanged } from "./interference/data-flow.ts";
@@ -14,7 +13,7 @@ export function labelLastWrites(run: RunRecords, relevance: Relevance): Draft[] 
     !isWrite(access) && access.order < relevance.end && (relevance.hasKey(access) || isInReply(access, run));
   const failing = run.drafts.filter((draft) => relevance.isFailing(draft));
   const writers: Draft[] = [];
-  for (const [siblings, repliers] of groupBy(failing, ({ siblings }) => siblings)) {
+  for (const [siblings, repliers] of Map.groupBy(failing, ({ siblings }) => siblings)) {
     const changes = listChanges(siblings);
     for (const read of repliers.flatMap(listAccesses).filter(isWrongRead)) {
       const write = changes.findLast((change) => change.order < read.order && observes(read, change));

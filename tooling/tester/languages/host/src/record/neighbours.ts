@@ -2,7 +2,7 @@
  * Samples the executions around a story, so that a report can follow a value beyond the messages that the story cites.
  * A run has thousands of executions, but they take only a few distinct paths through the code.
  */
-import { countBefore, groupBy } from "@gossip-glomers/trace";
+import { countBefore } from "@gossip-glomers/trace";
 import type { Draft } from "./drafts.ts";
 
 /**
@@ -24,7 +24,7 @@ export function addNeighbours(story: readonly Draft[], all: readonly Draft[]): R
   const local = drafts.filter(({ node }) => nodes.has(node));
   const ends = new Set([...story.slice(0, EXECUTIONS_PER_END), ...story.slice(-EXECUTIONS_PER_END)]);
   const sample = new Set(story);
-  for (const samePath of groupBy(local, toPathKey).values()) {
+  for (const samePath of Map.groupBy(local, toPathKey).values()) {
     for (const draft of ends) {
       const index = countBefore(samePath, getStart, getStart(draft));
       const next = samePath[index] === draft ? index + 1 : index;
@@ -35,7 +35,7 @@ export function addNeighbours(story: readonly Draft[], all: readonly Draft[]): R
   }
   const ids = new Set([...sample].flatMap(listMessages));
   const partners = drafts.filter((draft) => listMessages(draft).some((id) => ids.has(id)));
-  for (const samePath of groupBy(partners, toPathKey).values()) {
+  for (const samePath of Map.groupBy(partners, toPathKey).values()) {
     for (const draft of samePath.slice(0, EXECUTIONS_PER_END)) sample.add(draft);
     for (const draft of samePath.slice(-EXECUTIONS_PER_END)) sample.add(draft);
   }

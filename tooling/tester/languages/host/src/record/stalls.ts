@@ -1,5 +1,5 @@
 /** Finds the line at which a node was blocked while a request waited. */
-import { groupBy, type Nanoseconds } from "@gossip-glomers/trace";
+import type { Nanoseconds } from "@gossip-glomers/trace";
 import type { Stall } from "./drafts.ts";
 
 /** The time for which a client waited for a node. */
@@ -19,7 +19,7 @@ export function findLongStall(
 ): (Stall & { readonly duration: Nanoseconds }) | undefined {
   const measureOverlap = (stall: Stall): Nanoseconds => Math.min(stall.to, to) - Math.max(stall.from, from);
   const overlapping = stalls.filter((stall) => stall.line.draft.node === node && measureOverlap(stall) > 0);
-  for (const group of groupBy(overlapping, ({ line }) => line.statement).values()) {
+  for (const group of Map.groupBy(overlapping, ({ line }) => line.statement).values()) {
     const duration = group.reduce((sum, stall) => sum + measureOverlap(stall), 0);
     // Pick the last stall whose line is still in the recording. The recorder drops some iterations of long
     // loops.

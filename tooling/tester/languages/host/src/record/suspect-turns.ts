@@ -1,5 +1,5 @@
 /** Chooses the turn in which a worker may have lost its work. A listing includes it, but does not blame it. */
-import { bodyField, groupBy, isClient, typeOf } from "@gossip-glomers/trace";
+import { bodyField, isClient, typeOf } from "@gossip-glomers/trace";
 import { type Draft, type DraftLine, holdsMissingValue, type RunRecords } from "./drafts.ts";
 import { hasInPayload } from "./interference/relevance.ts";
 import { selectState } from "./origins.ts";
@@ -31,7 +31,7 @@ export function labelSuspectTurn(
     const isRequest = bodyField(last, "in_reply_to") === undefined && bodyField(last, "msg_id") !== undefined;
     return isRequest || typeOf(last) === "error";
   };
-  const turns = [...groupBy(lines, ({ turn }) => turn).values()];
+  const turns = [...Map.groupBy(lines, ({ turn }) => turn).values()];
   const suspects =
     run.value === undefined
       ? turns.filter(hasFailed).reverse()

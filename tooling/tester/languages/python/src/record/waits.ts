@@ -6,14 +6,7 @@
 
 import { MIN_WAIT_NS } from "@gossip-glomers/host/process/instrumentation";
 import { toLineKey } from "@gossip-glomers/host/record/drafts";
-import {
-  type BlockedHandler,
-  type Deadlock,
-  groupBy,
-  type LockCall,
-  type LockWait,
-  type ThreadWait,
-} from "@gossip-glomers/trace";
+import type { BlockedHandler, Deadlock, LockCall, LockWait, ThreadWait } from "@gossip-glomers/trace";
 
 /**
  * How a lock will be released. `block`: the holder leaves a `with` block. `call`: the holder calls `release`.
@@ -65,7 +58,7 @@ export function findDeadlocks(waiters: readonly Waiter[]): Deadlock[] {
   }
   const toKey = ({ waits }: Deadlock): string =>
     `${waits.map(({ blocker }) => toLineKey(blocker.source)).sort()}`;
-  return [...groupBy(deadlocks, toKey).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy(deadlocks, toKey).values()].flatMap((same) => same.slice(0, 1));
 }
 
 /**
@@ -99,7 +92,7 @@ function findCycle(first: LockWait, edges: ReadonlyMap<number, LockWait>): LockW
 export function findBlockedHandlers(waiters: readonly Waiter[]): BlockedHandler[] {
   const blocked = waiters.filter(isBlocked).sort((a, b) => b.wait.age - a.wait.age);
   const faults: BlockedHandler[] = [];
-  for (const group of groupBy(blocked, ({ wait }) => toLineKey(wait.source)).values()) {
+  for (const group of Map.groupBy(blocked, ({ wait }) => toLineKey(wait.source)).values()) {
     const [oldest] = group;
     if (oldest === undefined) continue;
     faults.push({

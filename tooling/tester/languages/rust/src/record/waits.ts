@@ -7,7 +7,7 @@
 
 import { MIN_WAIT_NS } from "@gossip-glomers/host/process/instrumentation";
 import { toLineKey } from "@gossip-glomers/host/record/drafts";
-import { type BlockedHandler, groupBy, type Nanoseconds, type ThreadWait } from "@gossip-glomers/trace";
+import type { BlockedHandler, Nanoseconds, ThreadWait } from "@gossip-glomers/trace";
 import type { Call } from "./frames.ts";
 import type { ThreadSummary } from "./threads.ts";
 
@@ -41,7 +41,7 @@ export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds)
   // so it may be short.
   if (blocked.every((waiter) => measure(waiter) < MIN_WAIT_NS)) return [];
   const oldestFirst = blocked.toSorted((a, b) => a.since - b.since);
-  const groups = [...groupBy(oldestFirst, ({ call }) => toLineKey(call.source)).values()];
+  const groups = [...Map.groupBy(oldestFirst, ({ call }) => toLineKey(call.source)).values()];
   const faults: BlockedHandler[] = [];
   for (const group of groups.sort(compareLines)) {
     const [oldest] = group;

@@ -12,7 +12,7 @@
  *
  * An edge is added only once the candidate order contradicts it.
  */
-import { countBefore, getOrAdd, groupBy } from "@gossip-glomers/trace";
+import { countBefore, getOrAdd } from "@gossip-glomers/trace";
 import type { Transaction } from "../transaction.ts";
 import type { Key, Read, Version, Write } from "./accesses.ts";
 import type { CandidateOrder, CycleRefutation, Refutation } from "./candidate-order.ts";
@@ -136,7 +136,7 @@ function directVisibility(candidate: CandidateOrder, meter: WorkMeter): Visibili
       const writers = key.writes
         .map(({ transaction }) => transaction)
         .filter(({ status }) => status === "ok");
-      return groupBy(writers, ({ process }) => process);
+      return Map.groupBy(writers, ({ process }) => process);
     });
     const writers = writersByProcess.get(reader.process) ?? [];
     const count = countBefore(writers, ({ completion }) => completion.index, invocationIndex(reader));

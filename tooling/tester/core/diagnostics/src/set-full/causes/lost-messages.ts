@@ -8,7 +8,7 @@
  * Message loss is normal. The bug is that the sender stopped retrying. The exception is a sender that was
  * killed before it could retry.
  */
-import { groupBy, type Nanoseconds, type Run, type SendEvent, senderOf } from "@gossip-glomers/trace";
+import { type Nanoseconds, type Run, type SendEvent, senderOf } from "@gossip-glomers/trace";
 import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
 import { REACTION_NS } from "../../evidence/handler-exchanges.ts";
@@ -95,7 +95,7 @@ function listOtherSendersAttempts(
   const lost = carriers.messages.filter(
     (message) => message.dest === reader && senderOf(message) !== sender && run.drops.has(message.id),
   );
-  return [...groupBy(lost, (message) => senderOf(message)).values()].flatMap((attempts) =>
+  return [...Map.groupBy(lost, (message) => senderOf(message)).values()].flatMap((attempts) =>
     attempts.slice(0, 1),
   );
 }

@@ -21,7 +21,6 @@ import {
   type ExactJson,
   type ExactRecord,
   followCalls,
-  groupBy,
   isExactList,
   isExactRecord,
   lazily,
@@ -118,7 +117,7 @@ interface FinalCommits {
 function findFinalCommits(history: readonly Operation[], concurrency: number): FinalCommits | null {
   const start = history.findIndex(({ seekToBeginning }) => seekToBeginning === true);
   if (start < 0 || history.some(({ type, f }) => type === "info" && f === "poll")) return null;
-  const byClient = groupBy(history.slice(start), (op) => findClient(op, concurrency));
+  const byClient = Map.groupBy(history.slice(start), (op) => findClient(op, concurrency));
   const reached = Array.from({ length: concurrency }, (_, client) =>
     findKnownOffsets((byClient.get(client) ?? []).filter(({ f }) => f === "poll")),
   );
@@ -154,7 +153,7 @@ function findOutdatedCommit(
 function computePollingLimit(history: readonly Operation[]): Nanoseconds {
   const sends = history.filter(({ type, f }) => type === "invoke" && f === "send");
   let longest = USUAL_LOG_LENGTH;
-  for (const { length } of groupBy(sends, ({ value }) => getArguments(value)[0]).values())
+  for (const { length } of Map.groupBy(sends, ({ value }) => getArguments(value)[0]).values())
     longest = Math.max(longest, length);
   return (FINAL_PHASE_LIMIT_NS * longest) / USUAL_LOG_LENGTH;
 }

@@ -3,7 +3,7 @@
  * as if nothing had happened. `overlaps.ts` finds the candidates, and `judge-overlap.ts` links them to the
  * failure. This file picks the best one, and labels its lines for the listing.
  */
-import { getOrAdd, groupBy } from "@gossip-glomers/trace";
+import { getOrAdd } from "@gossip-glomers/trace";
 import type { Access, Draft, DraftLine, RunRecords, Statement } from "../drafts.ts";
 import { chooseRole } from "../finish-draft.ts";
 import { type Judgement, judgeOverlap, SHAPES } from "./judge-overlap.ts";
@@ -31,7 +31,7 @@ export function labelInterference(run: RunRecords, wrong: ReadonlySet<number>, b
   let best: Candidate | undefined;
   let bestRank: readonly number[] = [];
   const suspects = run.drafts.filter(({ node }) => blamedNode === undefined || node === blamedNode);
-  for (const drafts of groupBy(suspects, ({ siblings }) => siblings).values()) {
+  for (const drafts of Map.groupBy(suspects, ({ siblings }) => siblings).values()) {
     const accesses = new Map(drafts.map((draft) => [draft, listAccesses(draft)]));
     for (const overlap of listOverlaps(accesses, (draft) => relevance.isRelevant(draft))) {
       const judgement = judgeOverlap(overlap, relevance, run);

@@ -1,5 +1,5 @@
 /** Finds the list-append anomalies that involve a single key and no cycle (MAELSTROM.md 15.3). */
-import { type Datum, getOrAdd, groupBy, lazily } from "@gossip-glomers/trace";
+import { type Datum, getOrAdd, lazily } from "@gossip-glomers/trace";
 import { type Identity, identityOf } from "../../../datum/identity.ts";
 import { operationRecord } from "../../../datum/operation-record.ts";
 import type { Transaction } from "../../transaction.ts";
@@ -55,7 +55,7 @@ function dirtyReadCase(
 /** Every append is unique, so no element may occur twice in one read. */
 function findDuplicateElements({ transaction: reader, step, elements }: ListRead): readonly AnomalyCase[] {
   const duplicates = new Map<Datum, number>();
-  for (const copies of groupBy(elements, identityOf).values()) {
+  for (const copies of Map.groupBy(elements, identityOf).values()) {
     if (copies.length > 1) duplicates.set(copies[0] ?? null, copies.length);
   }
   const [value] = duplicates.keys();
