@@ -17,6 +17,7 @@ export { describeException } from "../exception.ts";
 export { Journals, SimulatedDisk } from "../journal.ts";
 export { whenAborted } from "../node/when-aborted.ts";
 export { completeOptions, type OptionOverrides } from "../options.ts";
+export { parseJson } from "../parse-json.ts";
 export { isReceivedMessage } from "../received-message.ts";
 export { RttEstimator, type RttEstimatorOptions } from "../rtt-estimator.ts";
 export { createLinKv, createLinTso } from "../services/linearizable.ts";

@@ -4,6 +4,8 @@
  * Invariant: a line is appended only once all earlier lines are synced. So a crash can tear only the last line,
  * whose effects nobody has seen. Any other damage means that acknowledged data may be gone, and is an error.
  */
+
+import { parseJson } from "../parse-json.ts";
 import { computeCrc32 } from "./crc32.ts";
 
 const VERSION = 1;
@@ -47,7 +49,7 @@ export function parseJournal(content: Buffer, path: string): ParsedJournal {
       if (hasHole) break;
       throw createDamageError(path, lineCount + 1);
     }
-    for (const record of JSON.parse(line.toString()).records) records.push(record);
+    for (const record of parseJson<{ records: unknown[] }>(line.toString()).records) records.push(record);
     lineCount += 1;
     intactBytes = end;
   }

@@ -1,3 +1,4 @@
+import { parseJson } from "@gossip-glomers/protocol/internal";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { exactJson } from "../test/arbitraries.ts";
@@ -51,6 +52,11 @@ describe("readExactJson", () => {
     );
   });
 
+  test.each(["1", "1.0"])("tells apart keys whose escapes start alike, with the value %s", (value) => {
+    const text = String.raw`[{"\\":${value}},{"\n":${value}}]`;
+    expect(printExactJson(readExactJson(text))).toBe(text);
+  });
+
   test("rejects invalid JSON with the error of JSON.parse", () => {
     fc.assert(
       fc.property(
@@ -90,7 +96,7 @@ describe("any value", () => {
   test("is rounded by roundedJson as JSON.parse would round it", () => {
     fc.assert(
       fc.property(exactJson, (value) => {
-        const parsed: unknown = JSON.parse(printExactJson(value));
+        const parsed: unknown = parseJson(printExactJson(value));
         expect(JSON.stringify(roundedJson(value))).toBe(JSON.stringify(parsed));
         if (isJson(value)) expect(JSON.stringify(parsed)).toBe(printExactJson(value));
       }),

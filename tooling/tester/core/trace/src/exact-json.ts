@@ -6,6 +6,7 @@
  * and Rust do, would then seem to return duplicates here, although it passes on Maelstrom.
  */
 import type { Json } from "@gossip-glomers/protocol";
+import { parseJson } from "@gossip-glomers/protocol/internal";
 import { Float, setOwn } from "./datum.ts";
 
 /**
@@ -55,7 +56,7 @@ export function isJson(value: ExactJson): value is Json {
  * @throws {SyntaxError} the error of `JSON.parse`, if the text is not valid JSON
  */
 export function readExactJson(text: string): ExactJson {
-  const rounded: Json = JSON.parse(text);
+  const rounded = parseJson<Json>(text);
   if (!mayBeRounded(text)) return rounded;
   // Replace each number with its index in a table of exact numbers, and parse again with a reviver.
   const numbers: (number | bigint | Float)[] = [];
@@ -66,7 +67,7 @@ export function readExactJson(text: string): ExactJson {
     numbers.push(parseExactNumber(token));
     return String(numbers.length - 1);
   });
-  return JSON.parse(indexedText, (_, value) => (typeof value === "number" ? numbers[value] : value));
+  return parseJson(indexedText, (_, value) => (typeof value === "number" ? numbers[value] : value));
 }
 
 /**

@@ -15,12 +15,6 @@ const text: fc.Arbitrary<string> = fc.oneof(
   fc.constantFrom("__proto__", "constructor", "$set", "\n", '"', "\\", "\t\r\b\f"),
 );
 
-/**
- * Object keys that need no escapes. This avoids a bug in the `JSON.parse` of Node 26 (V8 14.6), which
- * confuses escaped keys in objects of a known shape: `{" ":0,"\n":1}` can come back as `{" ":0,"\\":1}`.
- */
-const key: fc.Arbitrary<string> = text.filter((name) => JSON.stringify(name) === `"${name}"`);
-
 /** Only integers from 2^53 on are represented as bigints. */
 const bigInteger: fc.Arbitrary<bigint> = fc
   .bigInt({ min: 2n ** 53n, max: 2n ** 70n })
@@ -58,7 +52,7 @@ export const datum: fc.Arbitrary<Datum> = fc.letrec<{ datum: Datum }>((tie) => (
  * Extends `datum` with records that have arbitrary keys. JSON allows such keys, but EDN cannot print them as
  * keywords.
  */
-export const jsonDatum: fc.Arbitrary<Datum> = fc.oneof(datum, fc.dictionary(key, datum));
+export const jsonDatum: fc.Arbitrary<Datum> = fc.oneof(datum, fc.dictionary(text, datum));
 
 const time: fc.Arbitrary<number> = fc.nat();
 
@@ -76,7 +70,7 @@ export const exactJson: fc.Arbitrary<ExactJson> = fc.letrec<{ json: ExactJson }>
     float,
     text,
     fc.array(tie("json"), { maxLength: 4 }),
-    fc.dictionary(key, tie("json"), { maxKeys: 4 }),
+    fc.dictionary(text, tie("json"), { maxKeys: 4 }),
   ),
 })).json;
 

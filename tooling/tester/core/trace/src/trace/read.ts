@@ -2,6 +2,8 @@
  * Parses a trace. It may come from another version or have been edited, so every line is validated against
  * the schema of its kind, and an error names the line.
  */
+
+import { parseJson } from "@gossip-glomers/protocol/internal";
 import {
   type ExactJson,
   isExactList,
@@ -68,7 +70,7 @@ export function parseTraceLine(line: string): TraceEvent {
 
 /** Parses a fault as the hooks in a Go program report it. */
 export function parseConcurrencyFault(json: string): ConcurrencyFault {
-  const fault = parseJson(json, false);
+  const fault = parseLineJson(json, false);
   assertSchema<ConcurrencyFault>(
     fault,
     findSchema(CONCURRENCY_FAULT_SCHEMAS, "fault", toFields(fault).fault),
@@ -78,13 +80,13 @@ export function parseConcurrencyFault(json: string): ConcurrencyFault {
 
 /** Parses a preemption as the hooks in a Go program report it. */
 export function parsePreemption(json: string): Preemption {
-  const preemption = parseJson(json, false);
+  const preemption = parseLineJson(json, false);
   assertSchema<Preemption>(preemption, PREEMPTION_SCHEMA);
   return preemption;
 }
 
 function parseHeader(line: string): TraceHeader {
-  const header = parseJson(line, true);
+  const header = parseLineJson(line, true);
   if (toFields(header).kind !== "run") {
     throw new Error('the first line should be the header, {"kind":"run",…}');
   }
@@ -99,7 +101,7 @@ function parseHeader(line: string): TraceHeader {
 const MAY_HAVE_DOLLAR_KEY = /"[$\\]/;
 
 function parseEvent(line: string, needsExactJson: boolean): TraceEvent {
-  const event = parseJson(line, needsExactJson);
+  const event = parseLineJson(line, needsExactJson);
   const { kind, op, fault } = toFields(event);
   assertSchema<TraceEvent>(event, findSchema(EVENT_SCHEMAS, "event", kind));
   if (event.kind === "fault") assertSchema(fault, findSchema(FAULT_SCHEMAS, "fault", toFields(fault).fault));
@@ -113,9 +115,9 @@ function parseEvent(line: string, needsExactJson: boolean): TraceEvent {
   return { ...event, op: decoded };
 }
 
-function parseJson(line: string, needsExactJson: boolean): unknown {
+function parseLineJson(line: string, needsExactJson: boolean): unknown {
   try {
-    return needsExactJson ? readExactJson(line) : JSON.parse(line);
+    return needsExactJson ? readExactJson(line) : parseJson(line);
   } catch {
     throw new Error(`this is not JSON: ${line.slice(0, 80)}`);
   }
