@@ -27,7 +27,7 @@ import {
   repeatWhileBusy,
 } from "@gossip-glomers/cli/testing/glomers";
 import type { TemplateName } from "@gossip-glomers/cli/testing/internals";
-import { exitCode, resolveLanguage } from "@gossip-glomers/cli/testing/internals";
+import { exitCode, getTemplate } from "@gossip-glomers/cli/testing/internals";
 import { canTest } from "@gossip-glomers/cli/testing/languages";
 import { workloadNames } from "@gossip-glomers/engine";
 import { GO_FIXTURES } from "@gossip-glomers/go/testing/fixtures";
@@ -92,7 +92,7 @@ async function createFromTemplate(
   const folder = createFolderName();
   const choice = name === "library" ? ["--library"] : ["--lang", name];
   await glomers(directory.path, "new", folder, ...choice, "--workload", workload);
-  const language = resolveLanguage(name, process.versions.node);
+  const language = getTemplate(name);
   if (source !== undefined) writeFileSync(join(folder, language.source), readFileSync(fixture(source)));
   const bin = join(folder, language.program);
   if (name === "go") await buildGo(folder, bin);

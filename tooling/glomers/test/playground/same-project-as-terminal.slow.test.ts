@@ -1,6 +1,6 @@
 /** The project that the playground lets a learner download is the one that `glomers new --library` creates. */
 
-import { findTemplateLanguage, planProject, resolveLanguage } from "@gossip-glomers/cli/testing/internals";
+import { findTemplateLanguage, planProject } from "@gossip-glomers/cli/testing/internals";
 import { unzipProject, writeProject } from "@gossip-glomers/playground/testing/download-project";
 import { expect, test } from "vitest";
 
@@ -9,7 +9,7 @@ function listOwnFiles(project: ReadonlyMap<string, unknown>): readonly string[] 
 }
 
 test("a project has the files of `glomers new --library`", () => {
-  const { files } = planProject("library", resolveLanguage("library", "24.0.0"), "broadcast", "glomers-3c", {
+  const { files } = planProject("library", "broadcast", "glomers-3c", {
     here: "npx glomers",
     inFolder: "npx glomers",
   });

@@ -49,8 +49,8 @@ function scriptLanguage(
   };
 }
 
-// Both TypeScript templates install TypeScript 6. Version 7 does not start on Node 20.0, and cannot find
-// packages under Yarn's Plug'n'Play. Their `target` is a fixed year, so that `tsc` compiles away newer syntax.
+// The `ts` template installs TypeScript 6, because version 7 cannot find packages under Yarn's Plug'n'Play.
+// The library template turns Plug'n'Play off. The `target` is a fixed year, so that `tsc` compiles decorators.
 const TYPESCRIPT_FILES = ["node.test.js", ".gitignore", "package.json", "tsconfig.json"];
 
 const GO_LIBRARY_FILES = ["node.go", "message.go", "errors.go", "kv.go", "every.go", "go.mod"].map(

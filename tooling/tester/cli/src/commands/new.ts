@@ -2,8 +2,8 @@
 
 import { basename } from "node:path";
 import { flag, OptionError, oneOf, option, workloadNames } from "@gossip-glomers/engine";
-import { detectNodeVersion } from "@gossip-glomers/javascript/node-version";
 import {
+  getTemplate,
   type Language,
   type LanguageName,
   languageNames,
@@ -13,7 +13,7 @@ import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { buildLoopCommand, findFirstPart } from "../challenges/course/next-step.ts";
 import { namePart, offerTask, renderGoal } from "../challenges/print/render-task.ts";
 import { exercises } from "../new/exercises.ts";
-import { planProject, resolveLanguage } from "../new/project.ts";
+import { planProject } from "../new/project.ts";
 import { writeProject } from "../new/write-project.ts";
 import { defineCommand } from "../terminal/command.ts";
 import { getCliNameIn } from "../terminal/detect-cli-name.ts";
@@ -57,13 +57,13 @@ Exit codes:
   run({ folder, language: languageName, library, workload: chosenWorkload, empty }, context) {
     const workload = chosenWorkload ?? "echo";
     const template = chooseTemplate(languageName, library);
-    const language = resolveLanguage(template, detectNodeVersion());
+    const language = getTemplate(template);
     const part = findFirstPart(workload);
     const cliNames = {
       here: getCliName(),
       inFolder: getCliNameIn(folder, context),
     };
-    const project = planProject(template, language, workload, folder, cliNames, empty);
+    const project = planProject(template, workload, folder, cliNames, empty);
     writeProject(project, folder, context);
     const fileNames = [...new Set([...project.files.keys()].map(abbreviatePath))].join(", ");
     const lines = [

@@ -1,13 +1,9 @@
-import { languageNames } from "@gossip-glomers/programs/templates";
+import { getTemplate, languageNames, type TemplateName } from "@gossip-glomers/programs/templates";
 import { expect, test } from "vitest";
-import { planProject, resolveLanguage } from "./project.ts";
+import { planProject } from "./project.ts";
 
-const getTestCommand = (
-  language: Parameters<typeof resolveLanguage>[0],
-  folder = "my-node",
-  node = "24.0.0",
-): string =>
-  planProject(language, resolveLanguage(language, node), "echo", folder, {
+const getTestCommand = (language: TemplateName, folder = "my-node"): string =>
+  planProject(language, "echo", folder, {
     here: "npx glomers",
     inFolder: "glomers",
   }).testCommand;
@@ -26,17 +22,17 @@ test("the test command builds a compiled language first", () => {
 });
 
 test.each([
-  ["20.20.2", "node.js"],
-  ["22.17.1", "node.js"],
-  ["22.18.0", "node.ts"],
-  ["24.1.0", "node.ts"],
-])("Node %s runs %s", (version, program) =>
-  expect(getTestCommand("ts", "n", version)).toContain(`--bin n/${program} `),
-);
+  ["ts", "node.ts"],
+  ["library", "bin.ts"],
+] as const)("the test command of the %s template runs %s without a build", (name, program) => {
+  expect(getTestCommand(name, "n")).toBe(
+    `npx glomers test -w echo --bin n/${program} --node-count 1 --time-limit 3`,
+  );
+});
 
 test("the README of the library's template has the build, and Maelstrom's command for each part", () => {
   const cliNames = { here: "glomers", inFolder: "glomers" };
-  const { files } = planProject("library", resolveLanguage("library", "24.0.0"), "kafka", "n", cliNames);
+  const { files } = planProject("library", "kafka", "n", cliNames);
   const readme = (files.get("README.md") ?? []).map((part) => ("text" in part ? part.text : "")).join("");
   expect(readme).toContain("    npm install && npm run build\n");
   expect(readme.match(/maelstrom test -w kafka --bin dist\/bin\.js /g)).toHaveLength(3);
@@ -44,7 +40,7 @@ test("the README of the library's template has the build, and Maelstrom's comman
 
 test("only a project in Go points to sweep", () => {
   const plan = (name: "go" | "js") =>
-    planProject(name, resolveLanguage(name, "24.0.0"), "echo", "n", { here: "glomers", inFolder: "glomers" });
+    planProject(name, "echo", "n", { here: "glomers", inFolder: "glomers" });
   const command = "glomers sweep -w echo --module n/ --node-counts 1";
   expect(plan("go").sweepCommand).toBe(command);
   expect(plan("go").files.get("README.md")).toContainEqual({ text: expect.stringContaining(command) });
@@ -54,13 +50,11 @@ test("only a project in Go points to sweep", () => {
 test.each([...languageNames, "library" as const])(
   "in %s, the nodes of challenges 4 and 5 show a service's JSON",
   (name) => {
-    const language = resolveLanguage(name, "24.0.0");
+    const language = getTemplate(name);
     const cliNames = { here: "glomers", inFolder: "glomers" };
     for (const workload of ["g-counter", "kafka"] as const) {
       for (const isEmpty of [false, true]) {
-        const part = planProject(name, language, workload, "n", cliNames, isEmpty)
-          .files.get(language.source)
-          ?.at(-1);
+        const part = planProject(name, workload, "n", cliNames, isEmpty).files.get(language.source)?.at(-1);
         const comment = part !== undefined && "text" in part ? part.text : "";
         for (const text of [
           '"read"',

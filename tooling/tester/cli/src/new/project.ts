@@ -5,7 +5,6 @@
  */
 import { getOfficialOptions, PARTS } from "@gossip-glomers/challenges";
 import { shellQuote } from "@gossip-glomers/engine";
-import { stripsTypes } from "@gossip-glomers/javascript/node-version";
 import {
   getTemplate,
   type Language,
@@ -21,14 +20,6 @@ import { renderServiceComment, SERVICE_OF_WORKLOAD } from "./service-comment.ts"
 
 /** The libraries go in both folders, as if `npm install` had copied them from `vendor` to `node_modules`. */
 const PACKAGE_FOLDERS = ["vendor", "node_modules/@gossip-glomers"];
-
-/** @param nodeVersion - the user's version of Node, which decides whether TypeScript needs a build */
-export function resolveLanguage(name: TemplateName, nodeVersion: string): Language {
-  const language = getTemplate(name);
-  if (!language.program.endsWith(".ts") || stripsTypes(nodeVersion)) return language;
-  const program = name === "library" ? LIBRARY_BUILD_OUTPUT : "node.js";
-  return { ...language, program, buildCommand: NPM_BUILD_COMMAND };
-}
 
 /** The path of a file in `templates/`, or generated text. */
 export type FilePart = { readonly template: string } | { readonly text: string };
@@ -58,12 +49,12 @@ export interface Project {
  */
 export function planProject(
   name: TemplateName,
-  language: Language,
   workload: WorkloadName,
   folder: string,
   cliNames: { readonly here: string; readonly inFolder: string },
   isEmpty = false,
 ): Project {
+  const language = getTemplate(name);
   const cliName = cliNames.here;
   const { buildCommand } = language;
   const folderWithSlash = folder.replace(/\/*$/, "/");
@@ -181,7 +172,7 @@ function renderMaelstromSection(workload: WorkloadName): string {
   if (parts.length === 0) lines.push(buildMaelstromCommand(`-w ${workload} ${OPTIONS_WITHOUT_CHALLENGE}`));
   return `## On Maelstrom
 
-[Maelstrom](https://fly.io/dist-sys/1/), the challenges' official tester, starts each node from an executable file. Run this command in this folder, and again after each change. It writes \`${LIBRARY_BUILD_OUTPUT}\`, which runs on Node 20 or newer:
+[Maelstrom](https://fly.io/dist-sys/1/), the challenges' official tester, starts each node from an executable file. Run this command in this folder, and again after each change. It writes \`${LIBRARY_BUILD_OUTPUT}\`, which runs on Node 26 or newer:
 
     ${NPM_BUILD_COMMAND}
 

@@ -5,7 +5,6 @@
 import { appendFileSync, readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
-import { stripsTypes } from "@gossip-glomers/javascript/node-version";
 import { FULL_COPY, QUICK_COPY } from "@gossip-glomers/programs/inputs/plan-copy";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
@@ -176,8 +175,5 @@ it("a pass warns if Node refuses a file that starts itself", async () => {
   const folder = createProject({ "main.ts": `#!/usr/bin/env node\n${echoNode("enum Kind {}")}` });
   const { code, out } = await glomers(folder, "challenges", "1", "--module", "main.ts", "--json");
   const warning = { kind: "own-start", severity: "warning", cause: expect.stringContaining("enum") };
-  expect([code, JSON.parse(out).tests[0].findings]).toMatchObject([
-    0,
-    stripsTypes(process.versions.node) ? [warning] : [],
-  ]);
+  expect([code, JSON.parse(out).tests[0].findings]).toMatchObject([0, [warning]]);
 });

@@ -151,16 +151,14 @@ describe("a node is not judged if it needs", () => {
 });
 
 it("a method that this Node lacks is never the node's fault", async ({ skip }) => {
-  skip("getOrInsert" in Map.prototype, "this Node has the method");
-  const { code } = await runEcho(denoNode("", "new Map().getOrInsert(1, 2);"), "--json");
-  expect(code).toBe(exitCode.crashed);
+  skip("sumPrecise" in Math, "this Node has the method");
+  const { code, out, err } = await runEcho(denoNode("", "Math.sumPrecise([1, 2]);"));
+  expect([code, out + err]).toEqual([exitCode.crashed, expect.stringContaining("Math.sumPrecise")]);
 });
 
 it("a node that tests for such a method takes its fallback", async ({ skip }) => {
-  skip("getOrInsert" in Map.prototype, "this Node has the method");
-  const node = denoNode(
-    'const map = new Map(); if (typeof map.getOrInsert === "function") map.getOrInsert(1, 2);',
-  );
+  skip("sumPrecise" in Math, "this Node has the method");
+  const node = denoNode('if (typeof Math.sumPrecise === "function") Math.sumPrecise([1, 2]);');
   expect(await runEcho(node)).toMatchObject({ code: exitCode.valid });
 });
 

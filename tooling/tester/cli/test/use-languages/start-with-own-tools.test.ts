@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { buildJavaScriptProgram } from "@gossip-glomers/javascript/build/build";
-import { stripsTypes } from "@gossip-glomers/javascript/node-version";
 import { findStartProblem } from "@gossip-glomers/javascript/runtimes/own-start";
 import { tryStart } from "@gossip-glomers/runner/run/try-start";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
@@ -30,7 +29,7 @@ async function findProblem(main: string, files: Files) {
   return { problem, startsItself: hasExecuteBit(path) };
 }
 
-describe.skipIf(!stripsTypes(process.versions.node))("a file that starts itself", () => {
+describe("a file that starts itself", () => {
   const REFUSED = 'import { Body, run } from "./lib.ts"; run();';
 
   it.for<[string, Files, string]>([

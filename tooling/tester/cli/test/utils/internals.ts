@@ -2,7 +2,7 @@
 
 export { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
 export type { ResolvedSubject } from "@gossip-glomers/programs/resolved-subject";
-export type { TemplateName } from "@gossip-glomers/programs/templates";
+export { getTemplate, type TemplateName } from "@gossip-glomers/programs/templates";
 export { withExperiments } from "@gossip-glomers/runner/explain/experiments";
 export { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
 export type { PartTask } from "@gossip-glomers/runner/parts/task";
@@ -20,6 +20,6 @@ export { layOutNode } from "../../bench/node-project.ts";
 export { plantBug, RAFT_BUGS } from "../../bench/raft-bugs.ts";
 export { findTemplateLanguage } from "../../src/challenges/assign/folder-node.ts";
 export { runPart } from "../../src/challenges/run/run-part.ts";
-export { planProject, resolveLanguage } from "../../src/new/project.ts";
+export { planProject } from "../../src/new/project.ts";
 export { exitCode } from "../../src/terminal/exit-code.ts";
 export { Interruption } from "../../src/terminal/interruption.ts";

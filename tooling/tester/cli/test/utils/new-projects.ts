@@ -5,13 +5,14 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import { glomers, type TempDirectory } from "./glomers.ts";
 
 /**
- * TypeScript that calls a method of Node 20, and mentions newer ones without calling them. It also uses a type
- * that only the `dom` library declares, which `tsc` includes unless a project sets `lib`.
+ * TypeScript that calls recent built-in methods. It also uses a type that only the `dom` library declares, which
+ * `tsc` includes unless a project sets `lib`.
  */
 export const RECENT_METHODS = `
-[2, 1].toSorted();
+Promise.withResolvers();
+new Set([1]).difference(new Set([2]));
+new Map().getOrInsert(1, 2);
 export const callbacks: VoidFunction[] = [];
-export const useNewerMethods = () => [Promise.withResolvers(), new Set([1]).difference(new Set([2]))];
 `;
 
 /** Returns the path of the project. */

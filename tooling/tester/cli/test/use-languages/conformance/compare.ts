@@ -26,11 +26,7 @@ export async function listDifferences(
   run: (codes: readonly string[]) => Promise<Observations>,
 ): Promise<string[]> {
   const host = runner === "blocking" ? "isolated" : runner;
-  const version = Number.parseInt(
-    execFileSync(node, ["-p", "process.versions.node"], { encoding: "utf8" }),
-    10,
-  );
-  const probes = listProbes().filter(({ since = 0 }) => since <= version);
+  const probes = listProbes().filter(({ requires }) => requires === undefined || hasExport(node, requires));
   const expected = await getOrAdd(expectedByNode, node, () =>
     runOnNode(
       node,
@@ -44,6 +40,12 @@ export async function listDifferences(
   return selected.flatMap(
     (probe, index) => describeDifference(probe, host, expected[probes.indexOf(probe)], observed[index]) ?? [],
   );
+}
+
+function hasExport(node: string, path: string): boolean {
+  const [module, name] = path.split(".");
+  const script = `typeof require("node:${module}").${name}`;
+  return execFileSync(node, ["-p", script], { encoding: "utf8" }).trim() !== "undefined";
 }
 
 function listProbes(): TitledProbe[] {

@@ -9,8 +9,8 @@ export interface Probe {
    * `import` statements. It also runs in real time, so it must observe order and bounds instead of durations.
    */
   readonly code: string;
-  /** The first major version of Node that can run the code. */
-  readonly since?: number;
+  /** An export that Node 26.0.0 lacks, such as `util.debounce`. The probe is skipped on a Node without it. */
+  readonly requires?: string;
   /** The hosts that run this probe, if they differ from the subject's. */
   readonly hosts?: readonly Host[];
   /** The hosts that may refuse a call by name, instead of matching Node. */

@@ -3,16 +3,15 @@
  * `NODE_OPTIONS="--import ./register.mjs"`.
  */
 import { statSync } from "node:fs";
-import nodeModule, { type ResolveHook } from "node:module";
+import { createRequire, type ResolveHookSync, registerHooks } from "node:module";
 import { pathToFileURL } from "node:url";
 import type { Condition } from "./node-resolver.ts";
 
 /**
  * `import.meta.resolve` takes no importer, but loaders may need one. So we encode the importer in the
- * specifier, and this hook unpacks it. The hook must be self-contained, because its source may be sent to
- * another thread.
+ * specifier, and this hook unpacks it.
  */
-const unpackImporter: ResolveHook = (specifier, context, resolveNext) => {
+const unpackImporter: ResolveHookSync = (specifier, context, resolveNext) => {
   if (!specifier.startsWith("glomers-resolve:")) return resolveNext(specifier, context);
   const query = new URL(specifier).searchParams;
   return resolveNext(query.get("specifier") ?? "", { ...context, parentURL: query.get("importer") ?? "" });
@@ -26,7 +25,7 @@ export function resolveWithLoaders(importer: string, specifier: string, conditio
     const url =
       condition === "import"
         ? resolveImport(importer, specifier)
-        : pathToFileURL(nodeModule.createRequire(importer).resolve(specifier));
+        : pathToFileURL(createRequire(importer).resolve(specifier));
     // `import.meta.resolve` also returns the URL of a file that does not exist.
     return url.protocol !== "file:" || statSync(url).isFile() ? url : null;
   } catch {
@@ -35,19 +34,8 @@ export function resolveWithLoaders(importer: string, specifier: string, conditio
 }
 
 function resolveImport(importer: string, specifier: string): URL {
-  if (!hasRegisteredHook) registerHook();
+  if (!hasRegisteredHook) registerHooks({ resolve: unpackImporter });
   hasRegisteredHook = true;
   const query = new URLSearchParams({ importer: pathToFileURL(importer).href, specifier });
   return new URL(import.meta.resolve(`glomers-resolve:?${query}`));
-}
-
-function registerHook(): void {
-  // Prefer `registerHooks` (Node 22.15+), which starts no thread and replaces the deprecated `register`.
-  const registerHooks: unknown = Reflect.get(nodeModule, "registerHooks");
-  if (typeof registerHooks === "function") {
-    registerHooks({ resolve: unpackImporter });
-    return;
-  }
-  const source = `export const resolve = ${unpackImporter};`;
-  nodeModule.register(`data:text/javascript,${encodeURIComponent(source)}`);
 }

@@ -23,7 +23,7 @@ const NAMESPACE = /(?<!\bdeclare\s+)\b(namespace|module)\s+[\w$.]+\s*\{/;
 /** In a class with parameter properties, Sucrase would move static fields to after the static block. */
 const STATIC_BLOCK = /\bstatic\s*\{/;
 
-/** Matches a non-comment line with syntax that Node 20 lacks and Sucrase does not transform. */
+/** Matches a non-comment line with a decorator, `accessor` or `using`, which Sucrase does not transform. */
 const NEWER_SYNTAX = /^(?![ \t]*(\/\/|\/?\*(?!.*\*\/))).*((?<!["'])@|\b(using|accessor)\s)/m;
 
 /**

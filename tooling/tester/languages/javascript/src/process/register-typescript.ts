@@ -22,8 +22,8 @@ export async function registerTypeScript({ path, isServer, importHooks }: TypeSc
     const { hookRequireIfPossible } = await import("./require-hooks.ts");
     if (hookRequireIfPossible(entry)) return;
   }
-  // Newer Node.js versions deprecate `register`, but version 20 lacks the replacement. Suppress the warning,
-  // or it would appear in every node's log.
+  // `register` is deprecated, but `registerHooks` does not accept our asynchronous resolver. Suppress the
+  // warning, or it would appear in every node's log.
   const { noDeprecation } = process;
   Reflect.set(process, "noDeprecation", true);
   register(importHooks, { data: entry });

@@ -2,8 +2,8 @@
  * Loads TypeScript as CommonJS, as `tsc` and `tsx` do without `"type": "module"`. Such code may use `require`
  * and `__dirname`, import any name from a CommonJS package, and re-export a type without `export type`.
  *
- * Node 20 has no public hook for `require`. We therefore use the same two internal hooks as `tsx` and
- * `ts-node`.
+ * We use the same two internal hooks as `ts-node`, because we need each `module` object before its code runs.
+ * `registerHooks` does not expose it.
  */
 import Module, { createRequire, isBuiltin } from "node:module";
 import { dirname } from "node:path";
@@ -20,9 +20,6 @@ import { readScript } from "./read-script.ts";
 
 /** Compiled code reads the `MODULE_HELPERS` from this property of `module`. */
 const HELPERS_KEY = "$helpers";
-
-/** Node has this since 20.19 and 22.12. */
-const CAN_REQUIRE_ES_MODULES = Reflect.get(process.features, "require_module") === true;
 
 interface CommonJsFile {
   readonly code: string;
@@ -92,7 +89,7 @@ function canRequire(file: string | null): boolean {
   if (file === null) return false;
   if (file.endsWith(".json") || !isDeclaredEsModule(file)) return true;
   // Allow ES modules only from installed packages, because the user's ES modules may import TypeScript.
-  return CAN_REQUIRE_ES_MODULES && isInstalled(file);
+  return isInstalled(file);
 }
 
 function hookResolution(entry: string): void {

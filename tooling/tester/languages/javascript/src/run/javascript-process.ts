@@ -69,8 +69,7 @@ export async function loadJavaScript(program: JavaScriptProgram): Promise<Loaded
 
   const absentApis = new AbsentApis(program.modules.map(({ code }) => code));
   const scripts = compileScripts(program.modules, (module) => module);
-  const installRuntime =
-    program.otherRuntime && prepareOtherRuntime(program.otherRuntime, program.modules, absentApis);
+  const installRuntime = program.otherRuntime && prepareOtherRuntime(program.otherRuntime, absentApis);
   const shared = { program, locator, absentApis, installRuntime, realHandleMethods };
   acceptRealmValues();
   // Node applies this hook to every VM context that does not define `prepareStackTrace`.

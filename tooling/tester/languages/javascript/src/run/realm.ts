@@ -46,7 +46,7 @@ const GET_GLOBAL = new vm.Script("globalThis");
 const CREATE_SAMPLES = new vm.Script(`[
   async function () {}, function* () {}, async function* () {},
   [].values(), new Map().values(), new Set().values(), ""[Symbol.iterator](), "".matchAll(/x/g),
-  [].values().drop?.(0), globalThis.Iterator?.from({ next() {} }),
+  [].values().drop(0), Iterator.from({ next() {} }),
 ]`);
 
 export class Realm {
@@ -65,8 +65,8 @@ export class Realm {
   #channel: { readonly sender: MessagePort; readonly receiver: MessagePort } | null = null;
 
   constructor(parts: ProcessParts, absentApis: AbsentApis, isReusable: boolean) {
-    // `DONT_CONTEXTIFY` (Node 20.18 and later) makes access to globals much faster.
-    this.#context = vm.createContext(Object(Reflect.get(vm, "constants")).DONT_CONTEXTIFY);
+    // `DONT_CONTEXTIFY` makes access to globals much faster.
+    this.#context = vm.createContext(vm.constants.DONT_CONTEXTIFY);
     this.global = GET_GLOBAL.runInContext(this.#context);
     this.#parts = parts;
     this.#random = getRandomStream(parts, "Math.random");
@@ -175,11 +175,6 @@ export class Realm {
     // A global that a newer JavaScript engine has added may read the real clock.
     for (const name of Object.getOwnPropertyNames(global)) {
       if (!GLOBAL_KINDS.has(name)) Reflect.deleteProperty(global, name);
-    }
-
-    // Copy the symbols that `using` needs, because Node 20 defines them only in the main realm.
-    for (const name of ["dispose", "asyncDispose"]) {
-      if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));
     }
 
     global.Math.random = () => this.#random.float();

@@ -12,7 +12,6 @@ export const REASONS = {
   process: "other processes and threads would not follow the simulated clock",
   background: "it runs in the background, in real time",
   missing: "it is not simulated",
-  olderNode: "the Node that runs glomers is too old for it",
 } as const;
 
 type Reason = (typeof REASONS)[keyof typeof REASONS];

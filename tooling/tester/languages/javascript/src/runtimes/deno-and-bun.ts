@@ -1,6 +1,6 @@
 /** A JavaScript or TypeScript program for Deno or Bun. Its process is always started by the real runtime. */
 import { delimiter, dirname, join, relative, resolve } from "node:path";
-import util from "node:util";
+import { parseEnv } from "node:util";
 import { OptionError, type Subject, splitShellWords } from "@gossip-glomers/engine";
 import { findOnPath } from "@gossip-glomers/host/build/command-line";
 import type { Executable } from "@gossip-glomers/host/build/executable";
@@ -63,8 +63,7 @@ export async function findOtherRuntime(path: string, directory: string): Promise
 
 function readEnvFiles(directory: string): NodeJS.Dict<string> {
   const text = ENV_FILES.map((name) => readSource({ root: directory }, name)).join("\n");
-  // `parseEnv` requires Node 20.12.
-  return util.parseEnv?.(text) ?? {};
+  return parseEnv(text);
 }
 
 /**

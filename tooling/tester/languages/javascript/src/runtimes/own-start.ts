@@ -10,7 +10,6 @@ import type { LocatedModule, StartProblem, TryStart } from "@gossip-glomers/host
 import { hasExecuteBit, readHead } from "@gossip-glomers/trace/file-system";
 import { findAliasedImport } from "../build/find-alias.ts";
 import { findCompilerOutput } from "../compile/tsconfig.ts";
-import { stripsTypes } from "../node-version.ts";
 import type { JavaScriptProgram } from "../run/program.ts";
 import { isBuiltOnlyByTsc, namesToolBesideTsc } from "./build-tools.ts";
 import { findIntendedRuntime, SHEBANG_BYTES } from "./deno-and-bun.ts";
@@ -39,7 +38,7 @@ export async function findStartProblem(
   // Skip the trial start if the project has a build step. The shebang is then meant for the build output, not
   // the source.
   const hasBuild = subject.build !== undefined || output === "in a folder";
-  if (!hasBuild && startsItselfWithNode(path) && stripsTypes(process.versions.node)) {
+  if (!hasBuild && startsItselfWithNode(path)) {
     const { args, env = {} } = subject;
     const log = await tryStart({ file: process.execPath, args: [path, ...args], env });
     const error = log && findLoggedError(log);

@@ -21,7 +21,6 @@ import type {
 } from "@gossip-glomers/host/runtime";
 import { hasExecuteBit, readHead } from "@gossip-glomers/trace/file-system";
 import type { MainModule } from "../build/node-resolver.ts";
-import { detectNodeVersion, stripsTypes } from "../node-version.ts";
 import { findBin, GENERATED_NODES } from "../package-manifest.ts";
 import { readManifest } from "../read-manifest.ts";
 import type { JavaScriptProgram } from "../run/program.ts";
@@ -39,17 +38,17 @@ import { findStartProblem, hasLoader, hasTypeScript, PLAIN_SHEBANG } from "./own
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
 /**
- * Matches errors for imports that every Node version rejects, such as an import without a file extension.
+ * Matches errors for imports that Node rejects, such as an import without a file extension.
  * Bundlers and virtual time accept these imports.
  */
 const UNBUNDLED_ERROR =
   /\b(MODULE_NOT_FOUND|ERR_(MODULE_NOT_FOUND|UNSUPPORTED_DIR_IMPORT|IMPORT_\w+_MISSING))\b/;
 
 /**
- * Matches errors for features that only some Node versions support, such as TypeScript or `require` of an ES
- * module. Virtual time always supports these features.
+ * Matches errors for features that virtual time supports but Node's loader may not, such as an enum or
+ * TypeScript in `node_modules`.
  */
-const VERSION_ERROR =
+const LOADER_ERROR =
   /\bERR_(REQUIRE_|IMPORT_(?!\w+_MISSING)|UNKNOWN_(FILE|BUILTIN)|UNSUPPORTED_(TYPESCRIPT|NODE_MODULES|ESM))/;
 const SYNTAX_ERROR = /^SyntaxError: (?!.*JSON)/m;
 
@@ -196,7 +195,7 @@ export function mayBeOurFault(
   program: Pick<JavaScriptProgram, "modules">,
   directory: string,
 ): boolean {
-  if (VERSION_ERROR.test(errors)) return true;
+  if (LOADER_ERROR.test(errors)) return true;
   if (UNBUNDLED_ERROR.test(errors) && mayBeTransformed(located, program, directory)) return true;
   return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(errors));
 }
@@ -213,8 +212,6 @@ function mayBeTransformed(
 
 function suggestProcess({ subject, path }: LocatedModule, directory: string) {
   if (!statSync(path).isFile() || !hasShebang(path)) return null;
-  const needsTypeStripping = TYPESCRIPT.test(path) && PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES));
-  if (needsTypeStripping && !stripsTypes(detectNodeVersion())) return null;
   return { ...subject, file: displayPath(path, directory) };
 }
 

@@ -17,7 +17,7 @@ try {
     packages: "external",
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     sourcemap: true,
     // The logger of esbuild-wasm hangs if stderr is redirected to a file.
     logLevel: "silent",

@@ -1,7 +1,7 @@
 /** Sends the requests of conversation.json to the node, and compares the replies. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 // Works with `node --test`, and in a project that uses Vitest.
@@ -12,9 +12,7 @@ test("the node replies as expected", () => {
   const requests = conversation.map(([request], msg_id) =>
     JSON.stringify({ src: "c1", dest: "n1", body: { ...request, msg_id } }),
   );
-  // A Node that cannot run TypeScript uses the compiled file.
-  const compiled = new URL("node.js", import.meta.url);
-  const node = fileURLToPath(existsSync(compiled) ? compiled : new URL("node.ts", import.meta.url));
+  const node = fileURLToPath(new URL("node.ts", import.meta.url));
   const output = execFileSync(node, { input: requests.join("\n"), encoding: "utf8" });
   const replies = output
     .trim()

@@ -30,7 +30,7 @@ export const CLOCKS: Subject = {
       ${followsTimers("imported.now()")}`,
     "process.hrtime.bigint follows the timers": followsTimers(HRTIME_MS),
     "process.uptime follows the timers": followsTimers("process.uptime() * 1000"),
-    "Temporal.Now follows the timers": { code: followsTimers(TEMPORAL_MS), since: 26 },
+    "Temporal.Now follows the timers": followsTimers(TEMPORAL_MS),
     "Date.now advances in a loop": advancesInLoop("Date.now()"),
     "performance.now advances in a loop": advancesInLoop("performance.now()"),
     "process.hrtime.bigint advances in a loop": advancesInLoop(HRTIME_MS),
@@ -79,7 +79,6 @@ export const CLOCKS: Subject = {
           typeof Now.timeZoneId(),
           Object.getOwnPropertyNames(Now).sort(),
         ];`,
-      since: 26,
     },
     "Intl.DateTimeFormat is its instances' constructor, and can be extended": `
       class Labelled extends Intl.DateTimeFormat {

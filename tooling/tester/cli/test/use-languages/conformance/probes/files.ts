@@ -220,7 +220,6 @@ const PROBES: Readonly<Record<string, string | Probe>> = {
     }
     return counts;`,
   "await using closes a handle": {
-    since: 24,
     code: `
       let closed;
       {

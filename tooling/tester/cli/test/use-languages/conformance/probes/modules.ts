@@ -74,7 +74,7 @@ export const UNSUPPORTED_FUNCTIONS: Subject = {
         debounce(() => { hasRun = true; }, 100)();
         await sleep(200);
         return hasRun;`,
-      since: 26,
+      requires: "util.debounce",
     },
     "an export of a future Node follows the timers": `
       import events from "node:events";

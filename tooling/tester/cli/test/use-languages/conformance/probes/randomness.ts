@@ -17,7 +17,7 @@ export const RANDOMNESS: Subject = {
         const time = Number.parseInt(id.replace("-", "").slice(0, 12), 16);
         const pattern = /^[\\da-f]{8}-[\\da-f]{4}-7[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$/;
         return [pattern.test(id), Math.abs(time - Date.now()) < 60000, id === randomUUIDv7()];`,
-      since: 26,
+      requires: "crypto.randomUUIDv7",
     },
     "randomUUIDv7 exists only if Node has it": `
       import nodeCrypto from "node:crypto";

@@ -152,7 +152,6 @@ export const TIMERS: Subject = {
         }
         await sleep(5);
         return hasFired;`,
-      since: 24,
     },
     "a promised timeout resolves with its value": `
       import { scheduler, setImmediate, setTimeout as wait } from "node:timers/promises";
@@ -257,7 +256,6 @@ export const TIMERS: Subject = {
         }
         await sleep(5);
         return events;`,
-      since: 24,
     },
   },
 };

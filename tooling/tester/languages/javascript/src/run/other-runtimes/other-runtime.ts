@@ -7,23 +7,17 @@ import { createAbortSignal } from "@gossip-glomers/simulator/host";
 import type { AbsentApis } from "../absent-apis.ts";
 import type { BuiltinModules } from "../builtin-modules.ts";
 import type { ProcessParts } from "../process.ts";
-import type { CompiledModule, OtherRuntime } from "../program.ts";
+import type { OtherRuntime } from "../program.ts";
 import { REASONS } from "../unsupported.ts";
 import { createBun, extendConsole } from "./bun.ts";
 import { createDeno } from "./deno.ts";
-import { addPromiseWithResolvers, guardNewerMethods, listCalledMethods } from "./newer-builtins.ts";
 
-/** The globals that Deno or Bun has, and some versions of Node lack. */
+/** The globals that Deno or Bun has, and that virtual time may lack. */
 const OTHER_GLOBALS = [
-  "AsyncDisposableStack",
   "Bun",
   "CloseEvent",
   "Deno",
-  "DisposableStack",
   "ErrorEvent",
-  "Float16Array",
-  "Iterator",
-  "SuppressedError",
   "Temporal",
   "URLPattern",
   "Worker",
@@ -66,14 +60,7 @@ export type InstallRuntime = (
   builtins: BuiltinModules,
 ) => RuntimeModules;
 
-/** Reads the program once, for all its processes. */
-export function prepareOtherRuntime(
-  { name, usesApi }: OtherRuntime,
-  modules: readonly CompiledModule[],
-  absentApis: AbsentApis,
-): InstallRuntime {
-  const ownModules = modules.filter(({ isDependency }) => !isDependency);
-  const calledMethods = listCalledMethods(ownModules.map(({ code }) => code).join("\n"));
+export function prepareOtherRuntime({ name, usesApi }: OtherRuntime, absentApis: AbsentApis): InstallRuntime {
   return (global, parts, { timers, globals }) => {
     const { unsupported } = parts;
     const process: NodeJS.Process = Object(globals.process);
@@ -85,8 +72,8 @@ export function prepareOtherRuntime(
     // Deno and Bun follow the web standard, which drops a delay's fraction instead of rejecting it.
     global.AbortSignal = createAbortSignal(timers, Math.trunc);
     absentApis.watch(global, OTHER_SCOPE, "", unsupported);
-    addPromiseWithResolvers(global);
-    guardNewerMethods(global, calledMethods, unsupported);
+    // Deno and Bun have `Math.sumPrecise`, but Node does not.
+    absentApis.watch(global.Math, { sumPrecise: true }, "Math.", unsupported);
     return {
       builtins: new Map(name === "Bun" ? [["bun", toModule(api)]] : []),
       extendMeta(meta) {
