@@ -3,7 +3,7 @@ import { isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { listAliases } from "@gossip-glomers/javascript/compile/tsconfig";
 import { listAncestors, statIfPresent } from "@gossip-glomers/trace/file-system";
-import { initSync, parse } from "es-module-lexer";
+import { parse } from "es-module-lexer/minimal";
 import type { DiskCache } from "./disk-cache.ts";
 import { getStem, TOOL_FOLDERS } from "./file-kinds.ts";
 
@@ -53,7 +53,6 @@ export function resolveAliases(file: string, entry: string, disk: DiskCache): re
 
 /** Lists import specifiers, with undefined for any that cannot be determined statically. */
 function listSpecifiers(text: string): readonly (string | undefined)[] {
-  initSync();
   try {
     const [imports] = parse(text);
     const specifiers = imports.filter(({ d: position }) => position !== IMPORT_META).map(({ n }) => n);

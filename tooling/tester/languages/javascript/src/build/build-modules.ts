@@ -1,13 +1,13 @@
 /** Compiles and links every file that a program imports, directly or not. */
 import { isBuiltin } from "node:module";
-import { init } from "es-module-lexer";
 import type { BuildRoot, CompiledModule } from "../run/program.ts";
 import { compileCode } from "./compile-code.ts";
 import { locateErrors, MissingImportError } from "./compile-errors.ts";
 import { createCompileProgress } from "./compile-progress.ts";
+import { lexModule } from "./lex-module.ts";
 import type { ModuleGraph } from "./module-graph.ts";
 import { type CompiledFile, openPackageCache, type PackageCache } from "./package-cache.ts";
-import { lexModuleSync, readJavaScript, readSourceFile, type SourceFile } from "./source-file.ts";
+import { readJavaScript, readSourceFile, type SourceFile } from "./source-file.ts";
 import { buildJsonModule, describeScript, locateModule, type ModuleLocation } from "./unlinked-module.ts";
 
 export interface BuildSettings {
@@ -78,12 +78,11 @@ async function buildDependency(
   const script = await readJavaScript(file, root);
   function compile(): CompiledFile {
     build.noteProgress();
-    const { code, ...lexed } = lexModuleSync(script.code, file);
+    const { code, ...lexed } = lexModule(script.code, file);
     const source = { code, ...lexed };
     return { lexed, ...compileCode(describeScript(file, location, source, root, scopes), source) };
   }
 
-  await init;
   const packageFile = {
     packageFolder: scopes.findFolder(file),
     path: file,

@@ -1,6 +1,7 @@
 /** Compiles the JavaScript of one file, without reading the disk. */
-import { ImportType } from "es-module-lexer";
+
 import { compileModule } from "../run/module-loader.ts";
+import { ImportType } from "./lex-module.ts";
 import type { SourceFile } from "./source-file.ts";
 import { toCommonJs } from "./to-commonjs.ts";
 import type { UncompiledModule } from "./unlinked-module.ts";

@@ -2,7 +2,7 @@
  * Detects statically whether a module exports a server. Importing it would be simpler, but a plain program
  * would then start and take over the stdin and stdout of `glomers`.
  */
-import { ImportType } from "es-module-lexer";
+import { isStaticImport } from "./lex-module.ts";
 import { resolveSpecifier } from "./resolve.ts";
 import { isJavaScriptExtension, readSourceFile, type SourceFile } from "./source-file.ts";
 
@@ -31,9 +31,9 @@ interface Exports {
 
 async function listExports({ code, hasEsSyntax, imports, exportedNames }: SourceFile): Promise<Exports> {
   if (hasEsSyntax) {
-    const stars = imports.filter(
-      ({ t, ss, s }) => t === ImportType.Static && /^export\s*\*\s*from/.test(code.slice(ss, s)),
-    );
+    const stars = imports
+      .filter(isStaticImport)
+      .filter(({ ss, s }) => /^export\s*\*\s*from/.test(code.slice(ss, s)));
     return { names: exportedNames, reexports: stars.map(({ n }) => n ?? "") };
   }
   // Node finds the named exports of a CommonJS module with the same lexer.

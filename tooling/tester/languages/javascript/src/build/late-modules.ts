@@ -10,7 +10,6 @@ import { dirname, join, posix, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { readProgramFile } from "@gossip-glomers/host/files/read-sources";
 import { getOrAdd } from "@gossip-glomers/trace";
-import { init } from "es-module-lexer";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import { followCompilerMap, type MappedCode } from "../compile/source-map.ts";
 import { compileTypeScript } from "../compile/typescript.ts";
@@ -21,9 +20,10 @@ import {
   type FindLateModule,
   PROGRAM_DIRECTORY,
 } from "../run/program.ts";
+import { lexModule } from "./lex-module.ts";
 import { type Condition, searchSpecifier } from "./node-resolver.ts";
 import { PackageScopes } from "./package-scopes.ts";
-import { isJavaScriptExtension, lexModuleSync, stripShebang } from "./source-file.ts";
+import { isJavaScriptExtension, stripShebang } from "./source-file.ts";
 import { toCommonJs } from "./to-commonjs.ts";
 import { buildJsonModule, describeScript, locateModule } from "./unlinked-module.ts";
 
@@ -31,12 +31,11 @@ import { buildJsonModule, describeScript, locateModule } from "./unlinked-module
  * @param built - the modules that are already compiled. A computed specifier may resolve to one of them.
  * @param seenFolder - the simulated path of the program's folder
  */
-export async function prepareLateModules(
+export function prepareLateModules(
   built: readonly CompiledModule[],
   root: BuildRoot,
   seenFolder = PROGRAM_DIRECTORY,
-): Promise<FindLateModule> {
-  await init;
+): FindLateModule {
   const modulesByFile = new Map(built.map((module) => [resolve(root.folder, module.path), module]));
   // Cache resolutions, because a handler may call `require` on every request.
   const filesByRequest = new Map<string, string | null>();
@@ -74,7 +73,7 @@ function findFile(
 function compileFile(file: string, root: BuildRoot): CompiledModule {
   if (file.endsWith(".json")) return buildJsonModule(file, root);
   const script = readScript(file, root);
-  const source = { ...script, ...lexModuleSync(script.code, file) };
+  const source = { ...script, ...lexModule(script.code, file) };
   const module = describeScript(file, locateModule(file, root), source, root, new PackageScopes());
   return { ...module, code: toCommonJs(source) };
 }

@@ -2,17 +2,13 @@
 
 import { extname } from "node:path";
 import { readProgramFile } from "@gossip-glomers/host/files/read-sources";
-import { type ImportSpecifier, init, parse } from "es-module-lexer";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import type { MappedCode } from "../compile/source-map.ts";
 import { locateErrors } from "./compile-errors.ts";
+import { type LexedModule, lexModule } from "./lex-module.ts";
 
 /** A lexed file, whose `code` is JavaScript without a shebang. */
-export interface SourceFile extends MappedCode {
-  readonly hasEsSyntax: boolean;
-  readonly imports: readonly ImportSpecifier[];
-  readonly exportedNames: readonly string[];
-}
+export interface SourceFile extends MappedCode, LexedModule {}
 
 /** A file without an extension may be a script, too. */
 export function isJavaScriptExtension(path: string): boolean {
@@ -61,15 +57,4 @@ async function toJavaScript(text: string, path: string, options: ReadOptions): P
   if (options.followsMap !== true || !text.includes("# sourceMappingURL=")) return { code: text };
   const { followBuildMap } = await import("../compile/source-map.ts");
   return followBuildMap(text, path);
-}
-
-export async function lexModule(code: string, path: string): Promise<SourceFile> {
-  await init;
-  return lexModuleSync(code, path);
-}
-
-/** The lexer's `init` must have resolved. */
-export function lexModuleSync(code: string, path: string): SourceFile {
-  const [imports, exports, , hasEsSyntax] = parse(code, path);
-  return { code, hasEsSyntax, imports, exportedNames: exports.map(({ n }) => n) };
 }

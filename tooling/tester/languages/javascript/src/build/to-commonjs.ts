@@ -1,9 +1,9 @@
 /** Rewrites an ES module as the body of a function. Every statement stays on its line, so no source map is needed. */
 
-import { ImportType } from "es-module-lexer";
 import { transform } from "sucrase";
 import { MODULE_HELPERS } from "../run/program.ts";
 import { hoistExports } from "./hoist-exports.ts";
+import { ImportType, isStaticImport } from "./lex-module.ts";
 import type { SourceFile } from "./source-file.ts";
 
 /**
@@ -20,8 +20,9 @@ export function toCommonJs({
 }: Pick<SourceFile, "code" | "imports" | "hasEsSyntax">): string {
   let rewritten = code;
   // From the end, so that the positions of the remaining imports stay valid.
-  for (const { t: type, s: start, e: end, ss: statementStart } of imports.toSorted((a, b) => b.s - a.s)) {
-    if (type === ImportType.Static) {
+  for (const found of imports.toSorted((a, b) => b.s - a.s)) {
+    const { t: type, s: start, e: end, ss: statementStart } = found;
+    if (isStaticImport(found)) {
       rewritten = splice(rewritten, start, start, IMPORT_MARK);
     } else if (type === ImportType.ImportMeta) {
       rewritten = splice(rewritten, start, end, MODULE_HELPERS.importMeta);

@@ -3,10 +3,10 @@ import { relative, sep } from "node:path";
 import { isBeingDebugged } from "@gossip-glomers/host/debugger";
 import { readProgramFile, toUserPath } from "@gossip-glomers/host/files/read-sources";
 import { getOrAdd } from "@gossip-glomers/trace";
-import { ImportType } from "es-module-lexer";
 import { isInstalled, isTypeScript } from "../compile/file-kinds.ts";
 import type { BuildRoot, CompiledModule, Origin } from "../run/program.ts";
 import { createDebugInfo } from "./debug-info.ts";
+import { isStaticImport } from "./lex-module.ts";
 import type { PackageScopes } from "./package-scopes.ts";
 import { isInSiblingPackage } from "./program-folder.ts";
 import type { SourceFile } from "./source-file.ts";
@@ -54,7 +54,7 @@ export function describeScript(
 }
 
 function listStaticImports({ imports }: SourceFile): readonly string[] {
-  return imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
+  return imports.filter(isStaticImport).map(({ n }) => n ?? "");
 }
 
 /**

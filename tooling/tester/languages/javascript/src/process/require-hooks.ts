@@ -10,7 +10,7 @@ import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Script } from "node:vm";
 import { getOrAdd } from "@gossip-glomers/trace";
-import { ImportType, initSync, parse } from "es-module-lexer";
+import { isStaticImport, lexModule } from "../build/lex-module.ts";
 import { searchSpecifier } from "../build/node-resolver.ts";
 import { isDeclaredEsModule } from "../build/program-folder.ts";
 import { toCommonJs } from "../build/to-commonjs.ts";
@@ -45,12 +45,12 @@ export function hookRequireIfPossible(entry: string): boolean {
 }
 
 function compileFile(path: string, entry: string): CommonJsFile {
-  const code = readScript(path, entry);
-  initSync();
-  const [imports, , , hasEsSyntax] = parse(code, path);
+  const lexed = lexModule(readScript(path, entry), path);
   return {
-    code: toCommonJs({ code, imports, hasEsSyntax }),
-    imports: imports.flatMap(({ n, t }) => (n ? { specifier: n, isStatic: t === ImportType.Static } : [])),
+    code: toCommonJs(lexed),
+    imports: lexed.imports.flatMap((found) =>
+      found.n ? { specifier: found.n, isStatic: isStaticImport(found) } : [],
+    ),
   };
 }
 

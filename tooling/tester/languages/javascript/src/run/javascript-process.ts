@@ -87,7 +87,7 @@ export async function loadJavaScript(program: JavaScriptProgram): Promise<Loaded
       new JavaScriptProcess(system, shared, scripts, omitsSourceLines),
     async prepareRecording(recorder) {
       const { instrumentModule, instrumentProgram } = await import("../record/instrument-program.ts");
-      const instrumented = compileScripts(await instrumentProgram(program.modules), instrumentModule);
+      const instrumented = compileScripts(instrumentProgram(program.modules), instrumentModule);
       return (system) => {
         const recorded = new JavaScriptProcess(system, shared, instrumented, false);
         recorded.reportTo(recorder.addProcess(system, (log) => new ScriptRecorder(log, locator)));

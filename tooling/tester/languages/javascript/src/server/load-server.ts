@@ -106,7 +106,7 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
     // Instrument the modules on demand, so that other runs have no recording overhead.
     async prepareRecording(_options, recorder) {
       const { instrumentProgram } = await import("../record/instrument-program.ts");
-      const evaluateInstrumented = compileModules(await instrumentProgram(program.modules), packages);
+      const evaluateInstrumented = compileModules(instrumentProgram(program.modules), packages);
       const locator = new SourceLocator(program.modules);
       return (onStep) =>
         withoutFiles((environmentOptions) => {

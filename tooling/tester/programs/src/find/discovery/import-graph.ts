@@ -1,7 +1,7 @@
 /** Resolves the imports between a folder's scripts, and collects facts along them. */
 import { basename, dirname, extname, join } from "node:path";
 import { getOrAdd } from "@gossip-glomers/trace";
-import { initSync, parse } from "es-module-lexer";
+import { parse } from "es-module-lexer/minimal";
 import type { SourceText } from "./code-signs.ts";
 import { JAVASCRIPT } from "./script-launch.ts";
 
@@ -154,7 +154,6 @@ function listMatches(text: string, pattern: RegExp): readonly string[] {
 
 /** Returns no imports for a file with a syntax error. If the file runs, its build reports the error. */
 function listEsImports(text: string): readonly Import[] {
-  initSync();
   try {
     const [imports] = parse(text);
     return imports.map(({ n: name = "", ss: start, se: end }) => ({
