@@ -58,7 +58,7 @@ const commandLine: Options = {
   // Node parses the bundle at every start, so its size matters.
   minifyWhitespace: true,
   minifySyntax: true,
-  // Commander is CommonJS. Inside an ES module bundle, its `require("node:events")` needs a `require`.
+  // An ES module has no `require`, which `lazyBuiltins` and CommonJS libraries such as undici call.
   banner: {
     js: 'import { createRequire as requireOf } from "node:module";\nconst require = (name) => requireOf(import.meta.url)(name);',
   },

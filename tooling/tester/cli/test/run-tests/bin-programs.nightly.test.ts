@@ -92,8 +92,8 @@ describe.concurrent("a program", () => {
   });
 });
 
-// Behaves like Node before 22.18, in which `module.register` is not deprecated.
-const oldNode = { NODE_OPTIONS: "--no-strip-types --no-deprecation" };
+// A program runs on the PATH's Node, which may be older than the one that runs the CLI.
+const oldNode = { NODE_OPTIONS: "--no-strip-types" };
 const advice = phrase("advice-run-typescript");
 
 describe.concurrent("a Node that cannot run TypeScript gets advice to upgrade, for", () => {
