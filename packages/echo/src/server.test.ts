@@ -23,7 +23,7 @@ test.each(["final", "1"] as const)("%s: a large number comes back", async (part)
 test("any JSON value comes back unchanged", async () => {
   const node = await probe(server);
   await fc.assert(
-    fc.asyncProperty(fc.jsonValue(), async (value) => {
+    fc.property(fc.jsonValue({ depthSize: "medium" }), async (value) => {
       const sent = JSON.parse(JSON.stringify(value));
       const reply = await node.request("c1", { type: "echo", echo: sent });
       expect(reply.echo).toEqual(sent);

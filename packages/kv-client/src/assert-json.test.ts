@@ -8,8 +8,8 @@ import { lwwKv } from "./lww-kv.ts";
 import { seqKv } from "./seq-kv.ts";
 import { attachServices } from "./testing/index.ts";
 
-test("every JSON value is accepted", () => {
-  fc.assert(fc.property(fc.jsonValue(), (value) => assertJson("it", value)));
+test("every JSON value is accepted", async () => {
+  await fc.assert(fc.property(fc.jsonValue({ depthSize: "medium" }), (value) => assertJson("it", value)));
 });
 
 test("only a TypeError with the code ERR_KV_INVALID_JSON counts as invalid JSON", () => {

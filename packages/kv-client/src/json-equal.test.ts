@@ -3,9 +3,9 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isJsonEqual } from "./json-equal.ts";
 
-const json = fc.jsonValue().map((value): Json => JSON.parse(JSON.stringify(value)));
+const json = fc.jsonValue({ depthSize: "medium" }).map((value): Json => JSON.parse(JSON.stringify(value)));
 
-test("a value equals its copy, whatever the order of its keys", () => {
+test("a value equals its copy, whatever the order of its keys", async () => {
   const reverseKeys = (value: Json): Json => {
     if (Array.isArray(value)) return value.map(reverseKeys);
     if (typeof value !== "object" || value === null) return value;
@@ -15,7 +15,7 @@ test("a value equals its copy, whatever the order of its keys", () => {
         .map(([key, child]) => [key, reverseKeys(child)]),
     );
   };
-  fc.assert(fc.property(json, (value) => isJsonEqual(value, reverseKeys(value))));
+  await fc.assert(fc.property(json, (value) => isJsonEqual(value, reverseKeys(value))));
 });
 
 test.each<readonly [Json, Json]>([

@@ -85,13 +85,16 @@ const request: fc.Arbitrary<Request> = fc.oneof(
 const anyRequests = (length: number): fc.Arbitrary<readonly ClientRequest[]> =>
   fc.array(fc.tuple(fc.nat(2), request), { maxLength: length, size: "max" });
 /** A service's random choices, taken from fast-check so that a failure can be replayed. */
-const anyDraw: fc.Arbitrary<Draw> = fc.infiniteStream(fc.nat(1_000_000)).map((stream) => (bound) => {
-  const { value: number } = stream.next();
-  return number % bound;
-});
+const anyDraw: fc.Arbitrary<Draw> = fc
+  .iterator(fc.nat(1_000_000), { minLength: Number.POSITIVE_INFINITY })
+  .map((numbers) => (bound) => {
+    const { value: number } = numbers.next();
+    if (number === undefined) throw new Error("fast-check's infinite iterator ended");
+    return number % bound;
+  });
 
-test("seq-kv is sequentially consistent for any random choices", () => {
-  fc.assert(
+test("seq-kv is sequentially consistent for any random choices", async () => {
+  await fc.assert(
     fc.property(anyRequests(24), anyDraw, (requests, draw) =>
       isSequentiallyConsistent(seqKvInMemory(draw, "wrapping"), requests),
     ),
@@ -111,8 +114,8 @@ test("beyond 32 changes, seq-kv is sequentially consistent if clamped but not if
   expect(isSequentiallyConsistent(seqKvInMemory(oneByOne, "wrapping"), requests)).toBe(false);
 });
 
-test("lin-kv replies exactly like a single-copy store", () => {
-  fc.assert(
+test("lin-kv replies exactly like a single-copy store", async () => {
+  await fc.assert(
     fc.property(anyRequests(60), (requests) => {
       let state: State = {};
       const expected = requests.map(([, nextRequest]) => {
@@ -145,8 +148,8 @@ test("lww-kv is not sequentially consistent: a client can miss its own write", (
   expect(isSequentiallyConsistent(lwwKvInMemory(readFromOtherReplica), writeThenRead)).toBe(false);
 });
 
-test("lww-kv's replicas converge after enough requests", () => {
-  fc.assert(
+test("lww-kv's replicas converge after enough requests", async () => {
+  await fc.assert(
     fc.property(anyRequests(30), anyDraw, (requests, draw) => {
       const service = lwwKvInMemory(draw);
       collectReplies(service, requests);

@@ -31,8 +31,8 @@ test("an oversized first value fits, and fills the batch", () => {
   expect(budget.tryAdd(1)).toBe(false);
 });
 
-test("a serialised batch stays within the size limit, apart from escape sequences", () => {
-  fc.assert(
+test("a serialised batch stays within the size limit, apart from escape sequences", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.jsonValue({ maxDepth: 3 }), { minLength: 1, maxLength: 20 }), (values) => {
       const largeValues = values.map((value) => [value, MEGABYTE]) as Json[];
       const count = fill(new BatchBudget(1_000), largeValues);

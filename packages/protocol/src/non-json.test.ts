@@ -8,8 +8,10 @@ import { probe } from "./testing/probe.ts";
 
 const gossip = message<{ values: unknown }, { mean: number }>("gossip");
 
-test("any JSON is accepted", () => {
-  fc.assert(fc.property(fc.jsonValue(), (value) => describeNonJson("gossip", value) === null));
+test("any JSON is accepted", async () => {
+  await fc.assert(
+    fc.property(fc.jsonValue({ depthSize: "medium" }), (value) => describeNonJson("gossip", value) === null),
+  );
 });
 
 test("values whose data arrives are accepted", () => {

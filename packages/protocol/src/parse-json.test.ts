@@ -13,10 +13,10 @@ test.each([
   expect(parseJson(JSON.stringify([earlier, later]))).toEqual([earlier, later]);
 });
 
-test("every value survives a round trip beside an escaped key", () => {
+test("every value survives a round trip beside an escaped key", async () => {
   const unit = fc.constantFrom("\\", '"', "\n", "\0", "%", "2", "u", ":", " ", "é", "\ud83d", "\ude00");
-  fc.assert(
-    fc.property(fc.jsonValue({ stringUnit: unit }), (value) => {
+  await fc.assert(
+    fc.property(fc.jsonValue({ stringUnit: unit, depthSize: "medium" }), (value) => {
       const text = JSON.stringify({ "\t": value });
       expect(JSON.stringify(parseJson(text))).toBe(text);
     }),

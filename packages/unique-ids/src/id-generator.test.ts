@@ -10,13 +10,13 @@ function stubRandom(incarnation: bigint): () => number {
 
 const uint64 = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
 
-test("IDs are unique for any node IDs, unless a node draws the same incarnation twice", () => {
+test("IDs are unique for any node IDs, unless a node draws the same incarnation twice", async () => {
   const nodeProcess = fc.record({ nodeId: fc.string(), incarnation: uint64, count: fc.nat({ max: 50 }) });
   const distinctProcesses = fc.uniqueArray(nodeProcess, {
     selector: ({ nodeId, incarnation }) => `${incarnation} ${nodeId}`,
     maxLength: 20,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(distinctProcesses, (processes) => {
       const ids = processes.flatMap(({ nodeId, incarnation, count }) => {
         const nextId = createIdGenerator(nodeId, stubRandom(incarnation));
@@ -40,8 +40,8 @@ test("a restarted node counts from 0 again, under a new incarnation", () => {
   expect(after()).toBe("n1-0000000000000002-0");
 });
 
-test("an ID contains all 64 bits of the incarnation", () => {
-  fc.assert(
+test("an ID contains all 64 bits of the incarnation", async () => {
+  await fc.assert(
     fc.property(uint64, (incarnation) => {
       const nextId = createIdGenerator("n0", stubRandom(incarnation));
       const [, hex] = nextId().split("-");

@@ -74,7 +74,7 @@ export async function checkAfterRandomFaults<C extends Cluster>(
   defaultRuns = DEFAULT_RUNS,
 ): Promise<void> {
   const histories = fc.constantFrom(...subject.nodeCounts).chain(drawHistory);
-  const property = fc.asyncProperty(histories, async (history) => check(await play(subject, history)));
+  const property = fc.property(histories, async (history) => check(await play(subject, history)));
   await fc.assert(property, { numRuns: Number(process.env.FAULT_RUNS ?? defaultRuns) });
 }
 

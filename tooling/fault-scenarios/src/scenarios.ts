@@ -199,11 +199,11 @@ export async function checkScenarios<Drawn>(
   defaultRuns: number,
   check: (scenario: Drawn) => Promise<void>,
 ): Promise<void> {
-  const property = fc.asyncProperty(fc.limitShrink(scenarios, MAX_SHRINKS), check);
+  const property = fc.property(fc.limitShrink(scenarios, MAX_SHRINKS), check);
   const numRuns = Number(process.env.FAULT_RUNS ?? defaultRuns);
   // Disable fast-check's bias towards small scenarios in the first runs, because there are too few runs to
   // waste any.
-  await fc.assert(property, { numRuns, unbiased: true });
+  await fc.assert(property, { numRuns, plugins: [fc.unbiased()] });
 }
 
 /**

@@ -42,17 +42,18 @@ export interface CrashPlan {
   readonly options: string;
 }
 
-export function drawCrashPlans(guarantee: Guarantee): CrashPlan[] {
+export async function drawCrashPlans(guarantee: Guarantee): Promise<CrashPlan[]> {
   const range = process.env.CRASH_SEEDS ?? DEFAULT_SEEDS;
   const match = /^(\d+)-(\d+)$/.exec(range);
   const first = Number(match?.[1]);
   const last = Number(match?.[2]);
   if (!(first <= last)) throw new RangeError(`CRASH_SEEDS is "${range}". Use a range, such as 1-2000.`);
-  return Array.from({ length: last - first + 1 }, (_, index) => drawCrashPlan(guarantee, first + index));
+  const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  return Promise.all(seeds.map((seed) => drawCrashPlan(guarantee, seed)));
 }
 
-function drawCrashPlan(guarantee: Guarantee, seed: number): CrashPlan {
-  const [pick] = fc.sample(fc.gen(), { seed, numRuns: 1, unbiased: true });
+async function drawCrashPlan(guarantee: Guarantee, seed: number): Promise<CrashPlan> {
+  const [pick] = await fc.sample(fc.noBias(fc.gen()), { seed, numRuns: 1 });
   if (pick === undefined) throw new Error("fast-check drew no sample");
   const choose = <T>(...values: T[]): T => pick(() => fc.constantFrom(...values));
   const drawMs = (max: number): number => pick(fc.nat, max);

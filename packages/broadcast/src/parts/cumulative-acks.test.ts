@@ -9,7 +9,7 @@ test("after any losses and delays, every node has every value and stops sending"
   const losses = fc.array(fc.boolean(), { maxLength: 20, size: "max" });
   const delays = fc.array(fc.nat(4_000), { maxLength: 20, size: "max" });
   await fc.assert(
-    fc.asyncProperty(writes, losses, delays, async (steps, isLost, delaysMs) => {
+    fc.property(writes, losses, delays, async (steps, isLost, delaysMs) => {
       const nextLoss = isLost.values();
       const nextDelay = delaysMs.values();
       const trio = await cluster(server, {

@@ -159,11 +159,15 @@ function parentExists(body: unknown, path: string): boolean {
   );
 }
 
-function expectAgreement(check: Check | null, predicate: Predicate, examples: readonly unknown[]): void {
+async function expectAgreement(
+  check: Check | null,
+  predicate: Predicate,
+  examples: readonly unknown[],
+): Promise<void> {
   for (const example of examples) {
     expect(check?.(example)).toBeNull();
     expect(predicate(example)).toBe(true);
-    fc.assert(
+    await fc.assert(
       fc.property(mutate(example), (json) => {
         const body: unknown = JSON.parse(json);
         const violation = check?.(body);
@@ -176,13 +180,17 @@ function expectAgreement(check: Check | null, predicate: Predicate, examples: re
 }
 
 describe.each(catalogue)("$name", ({ name, rpcs }) => {
-  test.each(rpcs)("$type is validated as Maelstrom validates it", (rpc) => {
+  test.each(rpcs)("$type is validated as Maelstrom validates it", async (rpc) => {
     const definition = contracts[name]?.[rpc.type];
     const [request = {}, reply = {}] = expected[name]?.[rpc.type] ?? [];
     expect(definition).toMatchObject({ type: rpc.type, replyType: `${rpc.type}_ok` });
 
     const isValidRequest = matchesShape({ type: exactly(rpc.type), "msg_id?": integer, ...request }, true);
-    expectAgreement(definition?.checkRequest ?? null, isValidRequest, requestSchema(rpc).examples ?? []);
+    await expectAgreement(
+      definition?.checkRequest ?? null,
+      isValidRequest,
+      requestSchema(rpc).examples ?? [],
+    );
 
     // Maelstrom checks only the type of init_ok, so that is the only reply that allows extra keys.
     const open = name === "init";
@@ -192,7 +200,7 @@ describe.each(catalogue)("$name", ({ name, rpcs }) => {
       ...(open ? {} : { "msg_id?": integer }),
     };
     const isValidReply = matchesShape({ ...head, ...reply }, open);
-    expectAgreement(definition?.checkReply ?? null, isValidReply, replySchema(rpc).examples ?? []);
+    await expectAgreement(definition?.checkReply ?? null, isValidReply, replySchema(rpc).examples ?? []);
   });
 });
 
@@ -201,9 +209,9 @@ test("the oracle covers exactly the RPCs of the catalogue", () => {
   expect(Object.entries(expected).map(([name, types]) => [name, Object.keys(types)])).toEqual(catalogued);
 });
 
-test("the envelope is validated as Maelstrom validates it", () => {
+test("the envelope is validated as Maelstrom validates it", async () => {
   const body: Predicate = (value) => value === null || isObject(value);
-  expectAgreement(
+  await expectAgreement(
     checkEnvelope,
     matchesShape({ "id?": integer, src: string, dest: string, "body?": body }, false),
     [

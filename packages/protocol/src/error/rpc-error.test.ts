@@ -15,9 +15,9 @@ test("only locally created errors capture a stack trace", () => {
   expect(RpcError.abort("no").stack).toContain("rpc-error.test");
 });
 
-test("every unregistered code is unknown and indefinite", () => {
+test("every unregistered code is unknown and indefinite", async () => {
   const named = new Set(errorRegistry.map(({ code }) => code));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer().filter((code) => !named.has(code)),
       (code) => {
@@ -66,13 +66,13 @@ describe("on the wire", () => {
     expect(error.toBody(7)).toEqual({ type: "error", in_reply_to: 7, code: 14, text: "no", leader: "n2" });
   });
 
-  test("any error serializes to a valid body and survives a round trip", () => {
+  test("any error serializes to a valid body and survives a round trip", async () => {
     const reserved = new Set(["type", "in_reply_to", "msg_id", "code", "text"]);
     const fields = fc.dictionary(
       fc.string().filter((key) => !reserved.has(key)),
-      fc.jsonValue(),
+      fc.jsonValue({ depthSize: "medium" }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), fc.option(fc.string(), { nil: undefined }), fields, (code, text, extra) => {
         const body = JSON.parse(
           JSON.stringify(new RpcError(code, text, JSON.parse(JSON.stringify(extra))).toBody(3)),

@@ -19,9 +19,9 @@ test("timestamps follow physical time forwards, but not backwards", () => {
   expect(clock.tick()).toBe(9_003);
 });
 
-test("timestamps are unique and exceed all that a node has seen, however physical time jumps", () => {
+test("timestamps are unique and exceed all that a node has seen, however physical time jumps", async () => {
   const step = fc.record({ sender: fc.nat(2), receiver: fc.nat(2), jumpTo: fc.nat(50) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       let physicalTime = 0;
       const nodes = [0, 1, 2].map((nodeIndex) => ({

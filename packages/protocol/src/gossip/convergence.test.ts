@@ -50,7 +50,7 @@ const scenarios = fc.record({
 });
 
 test("on any connected network, an entry crosses each link within 15 s and a round per node", async () => {
-  const property = fc.asyncProperty(fc.noBias(scenarios), async (scenario) => {
+  const property = fc.property(fc.noBias(scenarios), async (scenario) => {
     const { nodeIds, edges } = scenario.network;
     const cluster = await createLogCluster(nodeIds.length, scenario.options, scenario.latencyMs);
     await cluster.advance(scenario.healthyMs);

@@ -42,7 +42,7 @@ const body = fc.array(fc.tuple(word, json), { maxLength: 6 }).map(Object.fromEnt
 
 test("a node still serves requests after receiving arbitrary bodies", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(body, { minLength: 1, maxLength: 5 }),
       fc.constantFrom("c1", "n1"),
       async (bodies, src) => {

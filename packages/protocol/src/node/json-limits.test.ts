@@ -13,8 +13,8 @@ const levels = (count: number) => fc.array(fc.boolean(), { minLength: count, max
 
 test.each([MAX_CLIENT_DEPTH, MAX_PEER_DEPTH])(
   "any mix of arrays and objects may be %i levels deep, but no deeper",
-  (limit) => {
-    fc.assert(
+  async (limit) => {
+    await fc.assert(
       fc.property(levels(limit - 1), fc.constantFrom(null, "x", 7, true), (wraps, leaf) => {
         expect(checkJsonLimits(nest(wraps, leaf), limit)).toBeNull();
         expect(checkJsonLimits(nest(wraps, []), limit)).toContain(`${limit} levels`);

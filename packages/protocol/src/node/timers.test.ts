@@ -121,7 +121,7 @@ test("a NaN delay throws, and does not corrupt the clock", async () => {
 
 test("jitter varies the intervals within its bounds", async () => {
   await fc.assert(
-    fc.asyncProperty(anySeed, fc.double({ min: 0, max: 1, noNaN: true }), async (seed, jitter) => {
+    fc.property(anySeed, fc.double({ min: 0, max: 1, noNaN: true }), async (seed, jitter) => {
       const { node, world } = await probe(() => {}, { seed });
       const times = [0];
       node.every(100, () => void times.push(world.now), { jitter });

@@ -18,8 +18,8 @@ describe("lin-kv and lin-tso", () => {
   });
 
   // Requests are handled one at a time, so their arrival order must be a valid linearization.
-  test("lin-kv behaves like one register per key, in arrival order", () => {
-    fc.assert(
+  test("lin-kv behaves like one register per key, in arrival order", async () => {
+    await fc.assert(
       fc.property(fc.array(request, { maxLength: 60 }), (requests) => {
         const { send } = connect(createLinKv);
         const registers = new Map<number, number>();
@@ -111,9 +111,9 @@ describe("lww-kv", () => {
     expect(send("n1", { ...cas, to: 3 }).type).toBe("cas_ok");
   });
 
-  test("after the last write, reads converge on one of the written values", () => {
+  test("after the last write, reads converge on one of the written values", async () => {
     const write = fc.record({ src: fc.constantFrom("n0", "n1"), value: fc.integer() });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0 }),
         fc.array(write, { minLength: 1, maxLength: 30 }),
@@ -145,8 +145,8 @@ describe("seq-kv", () => {
   describe("for any seed", () => {
     const step = fc.record({ src: fc.constantFrom("n0", "n1", "n2"), reads: fc.boolean() });
 
-    test("clients get monotonic reads and read their own writes", () => {
-      fc.assert(
+    test("clients get monotonic reads and read their own writes", async () => {
+      await fc.assert(
         fc.property(anySeed, fc.array(step, { maxLength: 150 }), (seed, steps) => {
           const { read, write } = connect(seqKv("clamped"), seed);
           const seen = new Map<string, number>();
@@ -162,8 +162,8 @@ describe("seq-kv", () => {
       );
     });
 
-    test("a fresh client sees one of the last 32 states", () => {
-      fc.assert(
+    test("a fresh client sees one of the last 32 states", async () => {
+      await fc.assert(
         fc.property(anySeed, fc.integer({ min: 0, max: 100 }), (seed, writes) => {
           const service = connect(seqKv("clamped"), seed);
           writeUpTo(writes, service);
@@ -196,8 +196,8 @@ describe("seq-kv", () => {
     expect([service.read("fresh"), service.read("fresh"), service.read("fresh")]).toEqual([169, 169, 200]);
   });
 
-  test("wrapping and clamped agree until a state is evicted", () => {
-    fc.assert(
+  test("wrapping and clamped agree until a state is evicted", async () => {
+    await fc.assert(
       fc.property(anySeed, (seed) => {
         const values = (["clamped", "wrapping"] as const).map((lostStates) => {
           const service = connect(seqKv(lostStates), seed);

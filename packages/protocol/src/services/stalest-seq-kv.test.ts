@@ -36,7 +36,7 @@ function isSequentiallyConsistent(callsByClient: readonly (readonly Call[])[], s
   });
 }
 
-test.each(["stalest", "oldest"] as const)("the %s seq-kv is sequentially consistent", (policy) => {
+test.each(["stalest", "oldest"] as const)("the %s seq-kv is sequentially consistent", async (policy) => {
   const key = fc.constantFrom("a", "b");
   const value = fc.nat(2);
   const request = fc.oneof(
@@ -53,7 +53,7 @@ test.each(["stalest", "oldest"] as const)("the %s seq-kv is sequentially consist
     }
     return isSequentiallyConsistent(callsByClient);
   });
-  fc.assert(isConsistent, { numRuns: 500 });
+  await fc.assert(isConsistent, { numRuns: 500 });
 });
 
 test("a client of the stalest seq-kv stays at its last update, however many follow", () => {

@@ -62,7 +62,7 @@ describe("a cluster", () => {
 
   test("gives each node its own random numbers, for any seed", async () => {
     await fc.assert(
-      fc.asyncProperty(anySeed, async (seed) => {
+      fc.property(anySeed, async (seed) => {
         const { nodes } = await cluster(() => {}, { seed });
         expect(new Set(nodes.map(({ runtime }) => runtime.random())).size).toBe(nodes.length);
       }),

@@ -2,8 +2,8 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ManualClock } from "./manual-clock.ts";
 
-test("timers fire by due time, and in creation order on ties", () => {
-  fc.assert(
+test("timers fire by due time, and in creation order on ties", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: -5, max: 20 })), fc.nat(20), (delays, limit) => {
       const clock = new ManualClock();
       const fired: { index: number; at: number }[] = [];

@@ -7,8 +7,8 @@ function draws(seed: number, count: number): number[] {
   return Array.from({ length: count }, random);
 }
 
-test("the same seed gives the same sequence, and another seed a different one", () => {
-  fc.assert(
+test("the same seed gives the same sequence, and another seed a different one", async () => {
+  await fc.assert(
     fc.property(fc.integer(), fc.integer(), (a, b) => {
       expect(draws(a, 20)).toEqual(draws(a, 20));
       for (const number of draws(a, 20)) expect(number >= 0 && number < 1).toBe(true);

@@ -67,8 +67,8 @@ function links(topology: Topology): string[] {
   return Object.entries(topology).flatMap(([a, others]) => others.map((b) => `${a}-${b}`));
 }
 
-test("links are symmetric, without self-loops or duplicates", () => {
-  fc.assert(
+test("links are symmetric, without self-loops or duplicates", async () => {
+  await fc.assert(
     fc.property(cases, ([layout, count]) => {
       const all = links(layOut(layout, ids(count)));
       const known = new Set(all);
@@ -82,8 +82,8 @@ test("links are symmetric, without self-loops or duplicates", () => {
   );
 });
 
-test("each layout has the expected number of links", () => {
-  fc.assert(
+test("each layout has the expected number of links", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 40 }), (count) => {
       const size = (layout: (typeof layouts)[number]): number => links(layOut(layout, ids(count))).length;
       for (const tree of ["line", "tree", "tree2", "tree3", "tree4"] as const)

@@ -9,7 +9,7 @@ import { muteWarnings } from "../mute-warnings.ts";
 beforeEach(muteWarnings);
 
 test("an acknowledged add counts exactly once, however many nodes crash", async () => {
-  const plans = drawCrashPlans({
+  const plans = await drawCrashPlans({
     nodeCounts: [2, 3],
     maxDown: 3,
     getCatchUpMs: (latencyMs) => 1_000 + 10 * latencyMs,

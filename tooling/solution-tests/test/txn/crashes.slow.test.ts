@@ -12,7 +12,7 @@ beforeEach(muteWarnings);
 const MODEL = "--consistency-models causal";
 
 test("an acknowledged write survives the crash of any or all nodes, and every request is served", async () => {
-  const plans = drawCrashPlans({
+  const plans = await drawCrashPlans({
     nodeCounts: [2, 3],
     maxDown: 3,
     getCatchUpMs: (latencyMs) => 3_000 + 10 * latencyMs,

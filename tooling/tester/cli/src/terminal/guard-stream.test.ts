@@ -38,8 +38,8 @@ const PIECES = fc.constantFrom(
   '"',
 );
 
-it("no line is a command, however it is split into writes", () => {
-  fc.assert(
+it("no line is a command, however it is split into writes", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit: PIECES, maxLength: 4 }), { maxLength: 12 }), (chunks) => {
       for (const line of guard(...chunks).split(/[\r\n]/))
         expect(line).not.toMatch(/^[\s\u0085]*::error[ :]|##\[/i);
@@ -64,8 +64,8 @@ it("bytes that are no text are unchanged, and a command in bytes is escaped", ()
   expect(stream.text).toBe("\xff\x80\n:\\u003aerror::a");
 });
 
-it("JSON keeps its value", () => {
-  fc.assert(
+it("JSON keeps its value", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit: PIECES })), (texts) => {
       expect(JSON.parse(guard(JSON.stringify(texts, null, 2)))).toEqual(texts);
     }),

@@ -83,7 +83,7 @@ const faultFlags = fc
   );
 
 test("for any seed and faults, the pinned run has the history of its original", async () => {
-  const property = fc.asyncProperty(faultFlags, fc.nat(), async (flags, seed) => {
+  const property = fc.property(faultFlags, fc.nat(), async (flags, seed) => {
     const original = await runRegister(`--rate 50 --time-limit 2 --nemesis-interval 0.4 ${flags}`, seed);
     const run = getRun(original.outcome);
     expect((await rerun(original, pinDraws(run, original.options))).events).toEqual(run.events);

@@ -101,7 +101,7 @@ export function testOneJudge(host: Host): void {
   test("check of a stored run agrees with the live run, in status, verdict and findings", async () => {
     const store = { root: createDirectory().path, version: "0.0.0" };
     const statuses = new Set<string>();
-    const property = fc.asyncProperty(drawTests(host), async (drawn) => {
+    const property = fc.property(drawTests(host), async (drawn) => {
       const controls = { again: "", signal: new AbortController().signal };
       const { run, folder } = await runAndStore(await loadTest(host, drawn), controls, store);
       const { outcome } = run;
@@ -122,7 +122,7 @@ export function testOneJudge(host: Host): void {
   if (isRealTime) return;
 
   test("a repeat that changes nothing gives the same trace", async () => {
-    const property = fc.asyncProperty(drawTests(host), async (drawn) => {
+    const property = fc.property(drawTests(host), async (drawn) => {
       const first = await runTest(await loadTest(host, drawn));
       const repeat = await runTest(vary(first, {}));
       expect(repeat.outcome.events.map(traceLine)).toEqual(first.outcome.events.map(traceLine));

@@ -56,12 +56,12 @@ describe("a run of challenge 3d", () => {
   });
 });
 
-it("better figures never turn a pass into a failure", () => {
+it("better figures never turn a pass into a failure", async () => {
   const figures = fc.record({
     msgs: fc.float({ min: 0, max: 40, noNaN: true }),
     less: fc.float({ min: 0, max: 1, noNaN: true }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...PARTS), figures, (part, { msgs, less }) => {
       const at = (value: number) =>
         gradeRun(

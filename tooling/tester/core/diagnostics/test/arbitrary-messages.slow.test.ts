@@ -132,7 +132,7 @@ function buildRun(operations: readonly CreateOperation[], exchanges: readonly Dr
 
 test.each(Object.entries(WORKLOADS))(
   "any messages in a run of %s can be explained",
-  (workload, operations) => {
+  async (workload, operations) => {
     const checker = chooseChecker({ workload, options: { "consistency-models": ["serializable"] } });
     const property = fc.property(fc.array(exchange, { minLength: 1, maxLength: 10 }), (exchanges) => {
       const run = buildRun(operations, exchanges);
@@ -145,6 +145,6 @@ test.each(Object.entries(WORKLOADS))(
       expect(JSON.stringify(findings)).not.toMatch(/"id":"\w+-unexplained"/);
       countConversation(run);
     });
-    fc.assert(property, { numRuns: 100 });
+    await fc.assert(property, { numRuns: 100 });
   },
 );

@@ -48,7 +48,7 @@ test("numbers survive a round trip through a process", async () => {
   const args = [fileURLToPath(new URL("fixtures/mirror.mjs", import.meta.url))];
   const harness = new HostHarness(clock, new ProcessHost({ clock, bin: process.execPath, args }));
   const node = await harness.start("n0");
-  const texts = fc.sample(jsonText, { numRuns: 200, seed: 1 });
+  const texts = await fc.sample(jsonText, { numRuns: 200, seed: 1 });
   for (const text of texts)
     harness.network.send({ src: "c0", dest: "n0", body: { value: readExactJson(text) } });
   await harness.waitFor(() => harness.events.length === texts.length);
@@ -59,7 +59,7 @@ test("numbers survive a round trip through a process", async () => {
 
 test("numbers in a reply reach the history and a stored trace unchanged", async () => {
   await fc.assert(
-    fc.asyncProperty(jsonText, async (id) => {
+    fc.property(jsonText, async (id) => {
       const clock = new VirtualClock();
       const harness = new HostHarness(clock, {
         start: () => Promise.reject(new Error("there is no process here")),

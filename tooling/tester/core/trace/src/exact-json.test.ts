@@ -57,12 +57,12 @@ describe("readExactJson", () => {
     expect(printExactJson(readExactJson(text))).toBe(text);
   });
 
-  test("rejects invalid JSON with the error of JSON.parse", () => {
-    fc.assert(
+  test("rejects invalid JSON with the error of JSON.parse", async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),
-          fc.json().map((text) => text.slice(1)),
+          fc.json({ depthSize: "medium" }).map((text) => text.slice(1)),
         ),
         (text) => {
           expect(catchError(() => readExactJson(text))).toEqual(catchError(() => JSON.parse(text)));
@@ -82,8 +82,8 @@ function catchError(read: () => unknown): unknown {
 }
 
 describe("any value", () => {
-  test("round-trips, with or without surrounding whitespace", () => {
-    fc.assert(
+  test("round-trips, with or without surrounding whitespace", async () => {
+    await fc.assert(
       fc.property(exactJson, (value) => {
         const text = printExactJson(value);
         expect(readExactJson(text)).toEqual(value);
@@ -93,8 +93,8 @@ describe("any value", () => {
     );
   });
 
-  test("is rounded by roundedJson as JSON.parse would round it", () => {
-    fc.assert(
+  test("is rounded by roundedJson as JSON.parse would round it", async () => {
+    await fc.assert(
       fc.property(exactJson, (value) => {
         const parsed: unknown = parseJson(printExactJson(value));
         expect(JSON.stringify(roundedJson(value))).toBe(JSON.stringify(parsed));

@@ -179,8 +179,8 @@ const data: fc.Arbitrary<Datum> = fc.letrec<{ datum: Datum }>((tie) => ({
 })).datum;
 
 describe("a written value", () => {
-  test("round-trips", () => {
-    fc.assert(
+  test("round-trips", async () => {
+    await fc.assert(
       fc.property(fc.array(data, { maxLength: 5 }), fc.integer({ min: 1, max: 20 }), (values, chunk) => {
         const writer = new FressianWriter(chunk);
         for (const value of values) writer.datum(value);
@@ -189,8 +189,8 @@ describe("a written value", () => {
     );
   });
 
-  test("is rejected wherever it is truncated", () => {
-    fc.assert(
+  test("is rejected wherever it is truncated", async () => {
+    await fc.assert(
       fc.property(data, fc.nat(), (value, at) => {
         const { bytes } = new FressianWriter().datum(new EdnList([value]));
         const cut = bytes.subarray(0, at % bytes.length);
@@ -204,12 +204,12 @@ describe("a damaged journal", () => {
   const path = join(import.meta.dirname, "../test/corpus/echo/015/net-journal/0.fressian");
   const journal = readFileSync(path);
 
-  test("is read, or rejected with an offset inside the file", () => {
+  test("is read, or rejected with an offset inside the file", async () => {
     const damage = fc.array(fc.tuple(fc.nat(journal.length - 1), fc.nat(255)), {
       minLength: 1,
       maxLength: 8,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(damage, (changes) => {
         const bytes = Uint8Array.from(journal);
         for (const [at, byte] of changes) bytes[at] = byte;
@@ -219,8 +219,8 @@ describe("a damaged journal", () => {
     );
   });
 
-  test("is read or rejected even if all its bytes are random", () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), expectValuesOrError), { numRuns: 2000 });
+  test("is read or rejected even if all its bytes are random", async () => {
+    await fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), expectValuesOrError), { numRuns: 2000 });
   });
 
   function expectValuesOrError(bytes: Uint8Array): void {

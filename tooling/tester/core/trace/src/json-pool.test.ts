@@ -4,12 +4,12 @@ import { exactJson } from "../test/arbitraries.ts";
 import { isExactList, printExactJson, readExactJson } from "./exact-json.ts";
 import { JsonPool } from "./json-pool.ts";
 
-test("a pooled value prints like the original, whatever the pool already contains", () => {
+test("a pooled value prints like the original, whatever the pool already contains", async () => {
   const pool = new JsonPool();
   const printsAlike = fc.property(exactJson, (value) => {
     expect(printExactJson(pool.share(value))).toBe(printExactJson(value));
   });
-  fc.assert(printsAlike, { seed: 1, numRuns: 1_000 });
+  await fc.assert(printsAlike, { seed: 1, numRuns: 1_000 });
 });
 
 test.each([

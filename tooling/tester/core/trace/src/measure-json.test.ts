@@ -10,8 +10,8 @@ function expectSizeOfText(value: ExactJson): void {
   expect(measureJson(value, Buffer.byteLength)).toBe(Buffer.byteLength(text));
 }
 
-test("a value has the size of its printed text, in characters and in bytes", () => {
-  fc.assert(fc.property(exactJson, expectSizeOfText), { seed: 1 });
+test("a value has the size of its printed text, in characters and in bytes", async () => {
+  await fc.assert(fc.property(exactJson, expectSizeOfText), { seed: 1 });
 });
 
 test.each<[string, ExactJson]>([

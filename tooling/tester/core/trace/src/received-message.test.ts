@@ -53,14 +53,14 @@ test.each([
   expect(printExactJson(viewReceivedBody(message))).toBe(received);
 });
 
-test("reordering changes no value, and does not depend on the sender's order", () => {
+test("reordering changes no value, and does not depend on the sender's order", async () => {
   const key = fc.oneof(fc.string({ minLength: 3 }), fc.nat().map(String));
-  const entries = fc.uniqueArray(fc.tuple(key, fc.json().map(readExactJson)), {
+  const entries = fc.uniqueArray(fc.tuple(key, fc.json({ depthSize: "medium" }).map(readExactJson)), {
     minLength: 9,
     maxLength: 100,
     selector: ([name]) => name,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(entries, (fields) => {
       const body = { value: Object.fromEntries(fields) };
       const line = printReceivedLine(toMessage(body));

@@ -15,9 +15,9 @@ test.each([
   ["readUInt32LE", undefined],
   ["readBigUInt64BE", undefined],
   ["readBigUInt64LE", undefined],
-])("%s(%s) agrees with Buffer", (method, argument) => {
+])("%s(%s) agrees with Buffer", async (method, argument) => {
   const call = (bytes: Uint8Array): unknown => Reflect.get(bytes, method).call(bytes, argument);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 8 }), (content) => {
       const bytes = createBytes(content.length, refuse);
       bytes.set(content);

@@ -47,9 +47,9 @@ const actions = fc.array(
   { maxLength: 40, size: "max" },
 );
 
-test("the last version that the user typed before each replacement can be restored", () => {
+test("the last version that the user typed before each replacement can be restored", async () => {
   const oldWork = { "glomers code 3c": "// old code", "glomers earlier 3c": "// old backup" };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.boolean(), actions, (hasOldWork, script) => {
       const storage = new FakeStorage(hasOldWork ? oldWork : {});
       const typed = new Set(storage.items.values());

@@ -19,9 +19,9 @@ test("a side is named by its nodes, and a single link by its two directions", ()
   expect(formatPartition({ from: 1, to: 2, links: ["n1 n2"] }, nodes)).toBe("1-2s cut n1->n2 n2->n1");
 });
 
-test("any set of cut links survives a round trip through --at", () => {
+test("any set of cut links survives a round trip through --at", async () => {
   const link = fc.tuple(fc.constantFrom(...nodes), fc.constantFrom(...nodes)).filter(([a, b]) => a !== b);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(link, { minLength: 1 }), (pairs) => {
       const links = [...new Set(pairs.map(([a, b]) => getLinkKey(a, b)))];
       const partition: Partition = { from: 0.5, to: 3, links };

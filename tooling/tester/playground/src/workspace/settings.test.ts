@@ -49,11 +49,11 @@ test("the page's own runs are within the ranges", () => {
   expect(BUILT_IN_SETTINGS.filter((settings) => listExcessiveSettings(settings).length > 0)).toEqual([]);
 });
 
-test("the engine accepts the options after any changes within the ranges", () => {
+test("the engine accepts the options after any changes within the ranges", async () => {
   const change = fc
     .constantFrom(...SETTINGS)
     .chain((setting) => fc.tuple(fc.constant(setting), fc.integer({ min: setting.min, max: setting.max })));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...BUILT_IN_SETTINGS), fc.array(change), (initial, changes) => {
       let settings = initial;
       for (const [setting, value] of changes) {

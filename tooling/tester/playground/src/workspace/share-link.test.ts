@@ -39,7 +39,7 @@ test("an older link loses the flags that no longer exist", async () => {
 
 test("any code survives a round trip through a link", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.string({ unit: "grapheme" }), fc.nat(), async (code, seed) => {
+    fc.property(fc.string({ unit: "grapheme" }), fc.nat(), async (code, seed) => {
       const workspace = { step: "6c", code, options: "-w echo", seed };
       expect(await loadWorkspace(await encodeLink(workspace))).toEqual({ workspace, link: "opened" });
     }),

@@ -2,9 +2,9 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { findMentions } from "./mentions.ts";
 
-test("a word is found only where it stands whole", () => {
+test("a word is found only where it stands whole", async () => {
   const unit = fc.constantFrom("a", "b", "_", "1", "-", " ", "\n");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), fc.string({ unit, maxLength: 2 }), (text, word) => {
       const words: readonly string[] = text.match(/\w+/g) ?? [];
       expect(findMentions(text, false).hasWord(word)).toBe(words.includes(word));

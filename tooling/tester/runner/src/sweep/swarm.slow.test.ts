@@ -38,8 +38,8 @@ function drawnFaults(seed: number, overrides: Partial<SweepRange> = {}): Set<Swe
 
 const SEEDS = Array.from({ length: 400 }, (_, seed) => seed);
 
-test("every seed gives options within the sweep's range", () => {
-  fc.assert(
+test("every seed gives options within the sweep's range", async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.subarray([...SWEEP_FAULTS]), (seed, faults) => {
       const run = draw(seed, { faults });
       expect(run).toMatchObject({
@@ -207,8 +207,8 @@ test("lin-kv uses both shared and own keys, under moving cuts and under brief fa
   }
 });
 
-test("a sweep injects only the faults that the user allows", () => {
-  fc.assert(
+test("a sweep injects only the faults that the user allows", async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.subarray([...SWEEP_FAULTS]), (seed, faults) => {
       const drawn = drawnFaults(seed, { workload: "lin-kv", isTargeted: true, faults });
       expect(faults).toEqual(expect.arrayContaining([...drawn]));

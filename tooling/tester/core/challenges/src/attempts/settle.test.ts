@@ -283,7 +283,7 @@ describe("the next run of a part", () => {
   });
 });
 
-describe("for any signs", () => {
+describe("for any signs", async () => {
   /** Most flags are false, so that the later rules of the table are reached too. */
   const flag = fc.nat(3).map((number) => number === 0);
   const rarely = <Value>(value: fc.Arbitrary<Value>) =>
@@ -321,12 +321,12 @@ describe("for any signs", () => {
     overload: rarely(fc.constant("300 MB")),
   });
   const sequenceLength = ATTEMPT_TABLE.length + 1;
-  const sequences = fc.sample(
+  const sequences = await fc.sample(
     fc.tuple(
       fc.constantFrom(VIRTUAL, VIRTUAL_ONLY, REAL),
       fc.array(anySigns, { minLength: sequenceLength, maxLength: sequenceLength }),
     ),
-    2_000,
+    { numRuns: 2_000 },
   );
   const games = sequences.map(([first, signs]) => play(first, signs));
 

@@ -71,9 +71,10 @@ describe("identityOf", () => {
     expect(isSameDatum(left, right)).toBe(false);
   });
 
-  test("is equal exactly for equal JSON, regardless of the order of keys", () => {
-    fc.assert(
-      fc.property(fc.jsonValue(), fc.jsonValue(), (left, right) => {
+  test("is equal exactly for equal JSON, regardless of the order of keys", async () => {
+    const json = fc.jsonValue({ depthSize: "medium" });
+    await fc.assert(
+      fc.property(json, json, (left, right) => {
         // A round trip through JSON turns -0 into 0, as it does for real ids.
         const [a, b] = [left, right].map((value) => JSON.parse(JSON.stringify(value)));
         expect(identityOf(a) === identityOf(b)).toBe(canonicalJson(a) === canonicalJson(b));
@@ -105,8 +106,8 @@ describe("float32Datum", () => {
     expect(printEdn(float32Datum(value))).toBe(text);
   });
 
-  test("prints the shortest decimal that identifies the float", () => {
-    fc.assert(
+  test("prints the shortest decimal that identifies the float", async () => {
+    await fc.assert(
       fc.property(fc.float({ noNaN: true, noDefaultInfinity: true, min: 0 }), (value) => {
         const datum = float32Datum(value);
         const printed = datum instanceof Float ? datum.value : Number(datum);

@@ -37,8 +37,8 @@ describe("checkEcho", () => {
     expect(checkEcho(runOfHistory(sequentialHistory([["echo", "a", "fail", "a"]]))).valid).toBe(false);
   });
 
-  test("rejects any one changed reply of a valid history", () => {
-    fc.assert(
+  test("rejects any one changed reply of a valid history", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string(), { minLength: 1 }), fc.nat(), fc.string(), (texts, at, wrongText) => {
         const changed = at % texts.length;
         fc.pre(texts[changed] !== wrongText);

@@ -82,13 +82,13 @@ describe("checkUniqueIds", () => {
     });
   });
 
-  test("is invalid exactly if two ids are equal", () => {
+  test("is invalid exactly if two ids are equal", async () => {
     const id = fc.oneof(
       fc.integer({ min: 0, max: 5 }),
       fc.constantFrom("0", "1", null),
       fc.tuple(fc.nat(2), fc.nat(2)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(id), (ids) => {
         const collide = ids.some((a, at) => ids.slice(at + 1).some((b) => isDeepStrictEqual(a, b)));
         expect(checkUniqueIds(runWithIds(ids), DEFINITION).valid).toBe(!collide);
@@ -96,8 +96,8 @@ describe("checkUniqueIds", () => {
     );
   });
 
-  test("rejects a valid history once one of its replies repeats another", () => {
-    fc.assert(
+  test("rejects a valid history once one of its replies repeats another", async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.string(), { minLength: 2 }), fc.nat(), fc.nat(), (ids, from, to) => {
         const source = from % ids.length;
         const target = to % ids.length;

@@ -26,9 +26,9 @@ describe("checkNet", () => {
     expect(printEdn(checkNet(runOfEvents(script.events)).result)).not.toContain("msgs-per-op");
   });
 
-  test("counts every message under exactly one of clients and servers", () => {
+  test("counts every message under exactly one of clients and servers", async () => {
     const address = fc.constantFrom("c0", "c17", "n0", "n1", "seq-kv", "lin-kv");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(address, address, fc.boolean())), (messages) => {
         const script = new Script();
         messages.forEach(([src, dest, arrives], at) => {

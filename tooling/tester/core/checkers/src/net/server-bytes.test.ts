@@ -25,8 +25,8 @@ test("a history without messages has no figure", () => {
   expect(countJudgedBytes(runOfHistory([]))).toBeNull();
 });
 
-test("text counts in UTF-8", () => {
-  fc.assert(
+test("text counts in UTF-8", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       const script = new Script();
       script.message(0, "n0", "n1", { text });

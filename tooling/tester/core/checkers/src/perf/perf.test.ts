@@ -34,8 +34,8 @@ describe("quantiles", () => {
     expect(quantiles(values, [0, 0.5, 1])).toStrictEqual(expected);
   });
 
-  test("are input values, ascending from the minimum to the maximum", () => {
-    fc.assert(
+  test("are input values, ascending from the minimum to the maximum", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(), { minLength: 1 }), (values) => {
         const found = quantiles(values, [0, 0.25, 0.5, 0.95, 0.99, 1]);
         expect(found[0]).toBe(Math.min(...values));

@@ -11,8 +11,8 @@ import { type Checker, judge, otherVerdict, resultsDatum } from "./judge.ts";
 const OPTIONS = { maelstromCompat: false, availability: null };
 
 describe("mergeValidity", () => {
-  test("ranks false over unknown over true, in any order", () => {
-    fc.assert(
+  test("ranks false over unknown over true, in any order", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom<Validity>(true, false, "unknown")), (parts) => {
         const expected = parts.includes(false) ? false : parts.includes("unknown") ? "unknown" : true;
         expect(mergeValidity(parts)).toBe(expected);

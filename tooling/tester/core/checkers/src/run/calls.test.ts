@@ -38,9 +38,9 @@ test("a completion without an invocation is ignored, and an invocation may never
   ]);
 });
 
-test("each invocation is paired with the next operation of its process, and no completion is used twice", () => {
+test("each invocation is paired with the next operation of its process, and no completion is used twice", async () => {
   const step = fc.record({ process: fc.nat(3), type: fc.constantFrom("invoke", "ok", "fail", "info") });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const history = steps.map(
         (fields, index): Operation => ({ ...fields, index, time: index, f: "read", value: null }),

@@ -68,8 +68,8 @@ describe("checkStats", () => {
     expect([...analysis.neverOk.keys()]).toEqual(["crash"]);
   });
 
-  test("accounts for every completion once", () => {
-    fc.assert(
+  test("accounts for every completion once", async () => {
+    await fc.assert(
       fc.property(steps, (operations) => {
         const { result } = checkStats(runOfHistory(sequentialHistory(operations)));
         expect(result.count).toBe(operations.length);
@@ -109,8 +109,8 @@ describe("checkAvailability", () => {
     expect(printEdn(result)).toBe("{:ok-fraction 1}");
   });
 
-  test("total availability requires every operation to succeed", () => {
-    fc.assert(
+  test("total availability requires every operation to succeed", async () => {
+    await fc.assert(
       fc.property(steps, (operations) => {
         const { valid } = checkAvailability(runOfHistory(sequentialHistory(operations)), "total");
         expect(valid).toBe(operations.every(([, , type]) => type === "ok"));

@@ -16,8 +16,8 @@ function allSums(acknowledged: number, indeterminate: readonly number[]): Readon
 
 const deltas = fc.array(fc.integer({ min: -6, max: 6 }), { maxLength: 10 });
 
-test("the ranges are the sums of all subsets, sorted, with gaps between them", () => {
-  fc.assert(
+test("the ranges are the sums of all subsets, sorted, with gaps between them", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -20, max: 20 }), deltas, (start, optional) => {
       let ranges: readonly IntegerRange[] = [{ lowest: start, highest: start }];
       for (const delta of optional) ranges = addOptionalDelta(ranges, delta);
@@ -30,8 +30,8 @@ test("the ranges are the sums of all subsets, sorted, with gaps between them", (
   );
 });
 
-test("for Maelstrom, a final read is acceptable exactly if some subset of the indeterminate adds explains it", () => {
-  fc.assert(
+test("for Maelstrom, a final read is acceptable exactly if some subset of the indeterminate adds explains it", async () => {
+  await fc.assert(
     fc.property(
       deltas,
       deltas,

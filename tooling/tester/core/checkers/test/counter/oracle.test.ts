@@ -34,12 +34,12 @@ function listReads(calls: readonly CounterCall[]): readonly CounterCall[] {
   return calls.filter(({ f, outcome }) => f === "read" && outcome === "ok");
 }
 
-function assertAgreement(
+async function assertAgreement(
   arbitrary: fc.Arbitrary<readonly CounterCall[]>,
   decide: (calls: readonly CounterCall[]) => Validity,
-): void {
+): Promise<void> {
   const counts = new Map<Validity, number>();
-  fc.assert(
+  await fc.assert(
     fc.property(arbitrary, (calls) => {
       const expected = decide(calls);
       counts.set(expected, (counts.get(expected) ?? 0) + 1);
@@ -50,8 +50,8 @@ function assertAgreement(
   for (const valid of [true, false, "unknown"] as const) expect(counts.get(valid)).toBeGreaterThan(100);
 }
 
-test("a history of a counter is invalid exactly if no set of visible adds explains some read", () => {
-  assertAgreement(anyCalls, (calls) => {
+test("a history of a counter is invalid exactly if no set of visible adds explains some read", async () => {
+  await assertAgreement(anyCalls, (calls) => {
     const reads = listReads(calls);
     if (!reads.every((read) => listVisibleSums(calls, read, !read.isFinal).includes(read.result)))
       return false;
@@ -59,9 +59,9 @@ test("a history of a counter is invalid exactly if no set of visible adds explai
   });
 });
 
-test("without final reads, each read must also lie within the sums that include all acknowledged adds", () => {
+test("without final reads, each read must also lie within the sums that include all acknowledged adds", async () => {
   const withoutFinalReads = anyCalls.map((calls) => calls.map((call) => ({ ...call, isFinal: false })));
-  assertAgreement(withoutFinalReads, (calls) => {
+  await assertAgreement(withoutFinalReads, (calls) => {
     const isAllowed = (read: CounterCall) => {
       const fresh = listVisibleSums(calls, read, false);
       const isWithinBounds = Math.min(...fresh) <= read.result && read.result <= Math.max(...fresh);

@@ -157,9 +157,9 @@ function countByDefinition(steps: readonly Step[]): Map<string, number> {
   return counts;
 }
 
-test("each type of anomaly has as many cases as its definition gives", () => {
+test("each type of anomaly has as many cases as its definition gives", async () => {
   const coveredTypes = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(randomSteps(14), (steps) => {
       const { result } = checkKafka(runOfHistory(toHistory(steps)));
       const counts = new Map<string, number>();
@@ -208,9 +208,9 @@ function hasCycle(steps: readonly Step[]): boolean {
   });
 }
 
-test("a cycle is reported exactly if a message was polled before it was sent", () => {
+test("a cycle is reported exactly if a message was polled before it was sent", async () => {
   let cyclic = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(randomSteps(8), (steps) => {
       const { result } = checkKafka(runOfHistory(toHistory(steps)));
       const expected = hasCycle(steps);

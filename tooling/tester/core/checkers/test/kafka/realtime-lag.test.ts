@@ -102,8 +102,8 @@ function worstLagByDefinition(history: readonly Operation[]): Lag | null {
   return worst;
 }
 
-test("the worst lag equals the result of a brute-force search", () => {
-  fc.assert(
+test("the worst lag equals the result of a brute-force search", async () => {
+  await fc.assert(
     fc.property(
       fc.array(randomStep, { maxLength: 25, size: "max" }),
       fc.constantFrom(1, 5),

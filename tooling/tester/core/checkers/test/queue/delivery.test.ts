@@ -62,9 +62,9 @@ describe("an empty dequeue", () => {
   });
 });
 
-test("a correct queue passes, and fails if its drain drops an element that was acknowledged once", () => {
+test("a correct queue passes, and fails if its drain drops an element that was acknowledged once", async () => {
   const request = fc.record({ isEnqueue: fc.boolean(), value: fc.nat(4), hasTimedOut: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(request), (requests) => {
       const waiting: number[] = [];
       const steps = requests.map(({ isEnqueue, value, hasTimedOut }): Step => {
@@ -122,14 +122,14 @@ describe("calls that overlap", () => {
     expect(judge(lines)).toBe(false);
   });
 
-  test("a correct queue is never accused, however early its calls begin and however late they end", () => {
+  test("a correct queue is never accused, however early its calls begin and however late they end", async () => {
     const request = fc.record({
       f: fc.constantFrom("enqueue", "enqueue", "dequeue", "drain"),
       value: fc.nat(2),
       lead: fc.nat(4),
       lag: fc.nat(4),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(request), (requests) => {
         const waiting: number[] = [];
         const operations: Omit<Operation, "index">[] = [];

@@ -49,9 +49,9 @@ function decideByBruteForce(calls: readonly SetCall[], historyLength: number): V
   return reads.some(({ isFinal, result }) => isFinal && result.length > 0) ? true : "unknown";
 }
 
-test("a history of a set is invalid exactly if no execution explains it", () => {
+test("a history of a set is invalid exactly if no execution explains it", async () => {
   const counts = new Map<Validity, number>();
-  fc.assert(
+  await fc.assert(
     fc.property(plannedCalls(fc.nat(1), fc.subarray([0, 1])), (calls) => {
       const history = toHistory(calls);
       const expected = decideByBruteForce(calls, history.length);

@@ -93,8 +93,8 @@ function outcomeByDefinition(history: readonly Operation[], element: number): Ex
   return { outcome: isLost ? "lost" : "never-read", stableLatency: 0 };
 }
 
-test("every element is stable, stale, lost or never read as in Jepsen", () => {
-  fc.assert(
+test("every element is stable, stale, lost or never read as in Jepsen", async () => {
+  await fc.assert(
     fc.property(fc.array(randomStep, { maxLength: 12 }).map(toHistory), (history) => {
       const { result, valid } = checkSetFull(runOfHistory(history), { maelstromCompat: true });
       const added = history.filter(({ type, f }) => type === "invoke" && f === "add").length;

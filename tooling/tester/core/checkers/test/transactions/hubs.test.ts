@@ -52,8 +52,8 @@ function summarize({ cycles, proofs, undecided }: CycleReport) {
   };
 }
 
-test("hubs change neither the kinds of cycles nor their lengths, and every reported edge exists", () => {
-  fc.assert(
+test("hubs change neither the kinds of cycles nor their lengths, and every reported edge exists", async () => {
+  await fc.assert(
     fc.property(graphs, ({ precedence, hubs, dataEdges, order, orderEdges }) => {
       const compact = new GraphBuilder(VERTEX_COUNT);
       const plain = new GraphBuilder(VERTEX_COUNT);
@@ -127,7 +127,7 @@ function analyze(workload: Workload, history: readonly Operation[], model: strin
   };
 }
 
-test("hubs change neither a history's anomalies nor its two-transaction cycles", () => {
+test("hubs change neither a history's anomalies nor its two-transaction cycles", async () => {
   let hubCount = 0;
   function withoutHubs(workload: Workload): Workload {
     const inferDependencies: Workload["inferDependencies"] = (transactions, graph, anomalies) => {
@@ -142,7 +142,7 @@ test("hubs change neither a history's anomalies nor its two-transaction cycles",
 
   const workloads = fc.constantFrom(listAppend, rwRegister);
   const models = fc.constantFrom("snapshot-isolation", "strong-session-serializable", "strict-serializable");
-  fc.assert(
+  await fc.assert(
     fc.property(workloads, models, fc.nat(), (workload, model, seed) => {
       const history = generateStaleHistory(workload, seed);
       expect(analyze(workload, history, model)).toStrictEqual(analyze(withoutHubs(workload), history, model));

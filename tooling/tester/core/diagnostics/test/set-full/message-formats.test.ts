@@ -60,8 +60,8 @@ function listCases({ run }: GossipRun): readonly Case[] {
   return checkSetFull(run).findings.flatMap(({ story }) => [story, ...story.others]);
 }
 
-function forManySeeds(check: (seed: number) => void): void {
-  fc.assert(fc.property(fc.integer({ min: 0, max: 2 ** 31 }), check), { numRuns: 12 });
+async function forManySeeds(check: (seed: number) => void): Promise<void> {
+  await fc.assert(fc.property(fc.integer({ min: 0, max: 2 ** 31 }), check), { numRuns: 12 });
 }
 
 /** Returns the sentences of a case that contradict what the messages really carried. */
@@ -95,8 +95,8 @@ function isFalseStep(step: StoryStep, carriers: readonly SendEvent[]): boolean {
 }
 
 describe.each(Object.entries(READABLE_FORMATS))("values in %s", (_, format) => {
-  test("get no false statement", () => {
-    forManySeeds((seed) => {
+  test("get no false statement", async () => {
+    await forManySeeds((seed) => {
       const gossip = generateLossyGossip(format, seed);
       expect(listCases(gossip).flatMap((storyCase) => findFalseStatements(gossip, storyCase))).toEqual([]);
     });
@@ -109,8 +109,8 @@ describe.each(Object.entries(READABLE_FORMATS))("values in %s", (_, format) => {
   });
 });
 
-test("does not claim to know what messages in an ambiguous format carried", () => {
-  forManySeeds((seed) => {
+test("does not claim to know what messages in an ambiguous format carried", async () => {
+  await forManySeeds((seed) => {
     const gossip = generateLossyGossip(AMBIGUOUS_FORMAT, seed);
     for (const storyCase of listCases(gossip)) {
       expect(findFalseStatements(gossip, storyCase)).toEqual([]);

@@ -3,17 +3,17 @@ import { describe, expect, it } from "vitest";
 import { InvalidValue, integerFrom, listOf, numberThat, oneOf } from "./parsers.ts";
 
 describe("a number", () => {
-  it("parses to the value that was printed", () => {
-    fc.assert(
+  it("parses to the value that was printed", async () => {
+    await fc.assert(
       fc.property(fc.nat(), (value) => {
         expect(integerFrom(0)(String(value))).toBe(value);
       }),
     );
   });
 
-  it("is rejected if other text follows it", () => {
+  it("is rejected if other text follows it", async () => {
     const anyNumber = numberThat(() => true, "Must be a number");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.stringMatching(/^[^\d.]+$/), (value, rest) => {
         expect(() => anyNumber(`${value}${rest}`)).toThrow(InvalidValue);
       }),
@@ -28,10 +28,10 @@ describe("a number", () => {
 describe("a list", () => {
   const words = listOf(oneOf(["a", "b", "c"]));
 
-  it("is split at commas, with any spaces around them", () => {
+  it("is split at commas, with any spaces around them", async () => {
     const spaces = fc.stringMatching(/^ {0,3}$/);
     const entries = fc.array(fc.constantFrom("a", "b", "c"), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(entries, spaces, spaces, (list, before, after) => {
         expect(words(list.join(`${before},${after}`))).toEqual(list);
       }),

@@ -73,7 +73,7 @@ describe("a script", () => {
     expect(() => roundTrip(line)).toThrow(`it is: ${line}`);
   });
 
-  test("is either parsed or rejected as invalid, whatever its text", () => {
+  test("is either parsed or rejected as invalid, whatever its text", async () => {
     const word = fc.constantFrom(
       "5s",
       "1-2s",
@@ -87,7 +87,7 @@ describe("a script", () => {
       "/",
       "->",
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

@@ -20,8 +20,8 @@ describe("the exponential choice", () => {
     }
   });
 
-  test("stays in range, even for more indices than a float has bits", () => {
-    fc.assert(
+  test("stays in range, even for more indices than a float has bits", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5000 }), fc.integer({ min: 0 }), (count, seed) => {
         const index = drawExponentialIndex(count, Random.fromSeed(seed));
         expect(Number.isInteger(index) && index >= 0 && index < count).toBe(true);
@@ -50,8 +50,8 @@ describe("the key pool", () => {
     fc.integer({ min: 0, max: 600 }),
   ] as const;
 
-  test("a key's writes are 1, 2, … up to the limit, each once and in order", () => {
-    fc.assert(
+  test("a key's writes are 1, 2, … up to the limit, each once and in order", async () => {
+    await fc.assert(
       fc.property(...setting, (seed, keys, maxWritesPerKey, count) => {
         const written = new Map<number, number[]>();
         for (const { key, value } of draw(seed, keys, maxWritesPerKey, count).accesses) {
@@ -65,8 +65,8 @@ describe("the key pool", () => {
     );
   });
 
-  test("keeps its size and has distinct keys, and replaces only exhausted ones", () => {
-    fc.assert(
+  test("keeps its size and has distinct keys, and replaces only exhausted ones", async () => {
+    await fc.assert(
       fc.property(...setting, (seed, keys, maxWritesPerKey, count) => {
         const { pool, accesses } = draw(seed, keys, maxWritesPerKey, count);
         const live = pool.map(({ key }) => key);

@@ -20,9 +20,9 @@ test("keeps newlines, tabs and printable Unicode", () => {
   expect(escapeControls(text)).toBe(text);
 });
 
-test("escaped JSON has the same value, and escaping is idempotent", () => {
+test("escaped JSON has the same value, and escaping is idempotent", async () => {
   const unit = fc.constantFrom(...CONTROLS, "\\", '"', "\n", "\u2028", "\u2066");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), (text) => {
       expect(JSON.parse(escapeControls(JSON.stringify(text)))).toBe(text);
       expect(escapeControls(escapeControls(text))).toBe(escapeControls(text));

@@ -51,8 +51,8 @@ test("countRows counts empty and wrapped lines, but not colour codes", () => {
   expect(countRows(lines.join("\n"), 80)).toBe(4);
 });
 
-test.each([",", "→", "/"])("numbers that are joined by %j stay whole", (separator) => {
-  fc.assert(
+test.each([",", "→", "/"])("numbers that are joined by %j stay whole", async (separator) => {
+  await fc.assert(
     fc.property(
       fc.array(fc.integer(), { minLength: 20 }),
       fc.integer({ min: 20, max: 60 }),

@@ -46,7 +46,7 @@ describe.each(clocks)("%s", (_, createClock) => {
 
   test("runs callbacks in time order, and simultaneous ones in scheduling order", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(2), { minLength: 1, maxLength: 30 }), async (times) => {
+      fc.property(fc.array(fc.nat(2), { minLength: 1, maxLength: 30 }), async (times) => {
         const clock = createClock();
         const { done, countDown } = createLatch(times.length);
         const base = clock.now() + NS_PER_MS;
@@ -134,7 +134,7 @@ describe.each(clocks)("%s", (_, createClock) => {
 describe("VirtualClock", () => {
   test("drains all microtasks before time advances", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(50), { minLength: 1, maxLength: 200 }), async (awaits) => {
+      fc.property(fc.array(fc.nat(50), { minLength: 1, maxLength: 200 }), async (awaits) => {
         const clock = new VirtualClock();
         const { done, countDown } = createLatch(awaits.length);
         const times: number[] = [];

@@ -8,8 +8,8 @@ const step = fc.oneof(
   { arbitrary: fc.constant("retain" as const), weight: 1 },
 );
 
-test("pops items by time and then by sequence, under any mix of push, pop and retain", () => {
-  fc.assert(
+test("pops items by time and then by sequence, under any mix of push, pop and retain", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
       const heap = new DeadlineHeap<{ at: number; sequence: number }>();
       let model: { at: number; sequence: number }[] = [];

@@ -15,8 +15,8 @@ interface ModelTimer {
   readonly scheduled: Scheduled;
 }
 
-test("returns uncancelled timers in order, and bounds the number of cancelled entries", () => {
-  fc.assert(
+test("returns uncancelled timers in order, and bounds the number of cancelled entries", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1000, maxLength: 1000 }), (steps) => {
       const queue = new TimerQueue();
       const called: number[] = [];

@@ -74,8 +74,8 @@ describe("limit", () => {
 describe("timeLimit", () => {
   const reads = clients(repeat(() => ({ f: "read", value: null })));
 
-  test("invokes nothing at or after the deadline", () => {
-    assert(
+  test("invokes nothing at or after the deadline", async () => {
+    await assert(
       property(integer(), integer({ min: 1, max: 100 }), integer({ min: 0, max: 5000 }), (seed, rate, ms) => {
         const run = timeLimit(milliseconds(ms), stagger(seconds(1 / rate), reads));
         const { ops } = interpret(run, { seed, concurrency: 3, latency: () => milliseconds(70) });
@@ -161,8 +161,8 @@ describe("stagger", () => {
     return times.slice(1).map((time, i) => time - (times[i] ?? 0));
   }
 
-  test("the first operation is due immediately, and every delay is in [0, 2·mean)", () => {
-    assert(
+  test("the first operation is due immediately, and every delay is in [0, 2·mean)", async () => {
+    await assert(
       property(integer(), integer({ min: 1, max: 1e10 }), (seed, mean) => {
         const { ops } = interpret(limit(50, stagger(mean, generate)), { seed, concurrency: 1 });
         const times = ops.map((op) => op.time);

@@ -151,8 +151,8 @@ describe("independentKeys", () => {
 describe("eachThread", () => {
   const counting = unfold(0, (n) => [{ f: "echo", value: n }, n + 1]);
 
-  test("every thread runs the whole generator, in order", () => {
-    assert(
+  test("every thread runs the whole generator, in order", async () => {
+    await assert(
       property(
         integer({ min: 1, max: 8 }),
         integer({ min: 0, max: 6 }),
@@ -204,9 +204,9 @@ describe("eachThread", () => {
 describe("ThreadPool", () => {
   const random = Random.fromSeed(1);
 
-  test("every thread is either busy or free, and no two threads share a process", () => {
+  test("every thread is either busy or free, and no two threads share a process", async () => {
     const anyEvent = record({ thread: constantFrom<Thread>(0, 1, 2, "nemesis"), isIndeterminate: boolean() });
-    assert(
+    await assert(
       property(array(anyEvent), (events) => {
         const pool = new ThreadPool(3);
         const busy = new Set<Thread>();

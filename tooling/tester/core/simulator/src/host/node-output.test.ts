@@ -19,9 +19,9 @@ describe("parseOutputLine", () => {
   const valid = { src: "n0", dest: "n1", body: { type: "gossip" } };
 
   describe("messages", () => {
-    test("may have any object as their body", () => {
-      fc.assert(
-        fc.property(fc.dictionary(fc.string(), fc.jsonValue()), (body) => {
+    test("may have any object as their body", async () => {
+      await fc.assert(
+        fc.property(fc.dictionary(fc.string(), fc.jsonValue({ depthSize: "medium" })), (body) => {
           const line = JSON.stringify({ ...valid, body });
           expect(parseOutputLine(line)).toEqual({
             message: { ...valid, body: readExactJson(JSON.stringify(body)) },
@@ -75,8 +75,8 @@ describe("parseOutputLine", () => {
       expect(parseOutputLine('{"src"\u0001:"n0"}')).toHaveProperty("fault.fault", "not-json");
     });
 
-    test("are separated from trailing text, even if their strings contain braces", () => {
-      fc.assert(
+    test("are separated from trailing text, even if their strings contain braces", async () => {
+      await fc.assert(
         fc.property(fc.string(), fc.constantFrom('{"src":"n0"}', "debug", "}"), (text, trailing) => {
           const message = { ...valid, body: { type: "gossip", text, nested: { quoted: `"{${text}` } } };
           expect(parseOutputLine(`${JSON.stringify(message)} ${trailing}`)).toEqual({ message, trailing });
@@ -121,9 +121,9 @@ describe("parseOutputLine", () => {
       });
     });
 
-    test("any other line is a fault that quotes it, and never throws", () => {
-      fc.assert(
-        fc.property(fc.oneof(fc.string(), fc.json()), (line) => {
+    test("any other line is a fault that quotes it, and never throws", async () => {
+      await fc.assert(
+        fc.property(fc.oneof(fc.string(), fc.json({ depthSize: "medium" })), (line) => {
           expect(parseOutputLine(line)).toHaveProperty("fault.line", line);
         }),
       );
@@ -149,8 +149,8 @@ describe("nesting", () => {
     expect(isTooDeep(`[${"[],{},".repeat(MAX_DEPTH)}0]`)).toBe(false);
   });
 
-  test("brackets inside strings do not count", () => {
-    fc.assert(
+  test("brackets inside strings do not count", async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         const string = JSON.stringify(`${text}${"[".repeat(MAX_DEPTH + 1)}${text}`);
         expect(isTooDeep(`[${string},${string}]`)).toBe(false);

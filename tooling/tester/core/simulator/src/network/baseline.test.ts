@@ -66,7 +66,7 @@ const seeds = fc.nat();
 const options = { seed: 1, numRuns: 40 };
 
 test("a repeat that changes nothing has the trace of its baseline", async () => {
-  const property = fc.asyncProperty(seeds, fc.subarray([...FAULTS]), async (seed, faults) => {
+  const property = fc.property(seeds, fc.subarray([...FAULTS]), async (seed, faults) => {
     const original = await simulate(seed, faults);
     expect(await simulate(seed, faults, listBaselineSends(original))).toEqual(original);
   });
@@ -98,7 +98,7 @@ test("until the first message is lost or duplicated, a repeat without that fault
   const others = fc.subarray<Fault>(["reorder", "slow", "partition", "one-way"]);
   const removed = fc.constantFrom<"loss" | "duplicate">("loss", "duplicate");
   let comparedCount = 0;
-  const property = fc.asyncProperty(seeds, others, removed, async (seed, kept, fault) => {
+  const property = fc.property(seeds, others, removed, async (seed, kept, fault) => {
     const original = await simulate(seed, [...kept, fault]);
     const repeat = await simulate(seed, kept, listBaselineSends(original));
     const firstEffect = findFirstEffect(original, fault);
@@ -138,7 +138,7 @@ async function measureDelays(seed: number, isSent: readonly boolean[], sends?: B
 
 test("a message of both runs keeps its latency and its faults, whatever else is sent", async () => {
   const plans = fc.array(fc.record({ inOriginal: fc.boolean(), inRepeat: fc.boolean() }), { minLength: 10 });
-  const property = fc.asyncProperty(seeds, plans, async (seed, plan) => {
+  const property = fc.property(seeds, plans, async (seed, plan) => {
     const original = await measureDelays(
       seed,
       plan.map(({ inOriginal }) => inOriginal),

@@ -28,8 +28,8 @@ describe("latency", () => {
   const average = (values: readonly number[]): number =>
     values.reduce((sum, value) => sum + value, 0) / values.length;
 
-  test("every distribution gives non-negative whole milliseconds", () => {
-    fc.assert(
+  test("every distribution gives non-negative whole milliseconds", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...LATENCY_DISTRIBUTIONS), fc.nat(1000), (distribution, mean) => {
         for (const draw of sampleLatencies(distribution, mean, 20)) {
           expect(Number.isInteger(draw) && draw >= 0).toBe(true);
@@ -132,8 +132,8 @@ describe("impairments", () => {
     expect(sampleDelays({ slowMs }, 1, "n2", "n2")).toEqual([[0]]);
   });
 
-  test("client traffic is never impaired", () => {
-    fc.assert(
+  test("client traffic is never impaired", async () => {
+    await fc.assert(
       fc.property(anyImpairment, (impairment) => {
         const all = [
           ...sampleDelays(impairment, 20, "c3", "n1"),
@@ -153,8 +153,8 @@ describe("impairments", () => {
     expect(sampleDelays({ loss: 1 }, 1, "n0", "lin-kv")).toEqual([[]]);
   });
 
-  test("each kind of fault hits the same messages regardless of the other kinds", () => {
-    fc.assert(
+  test("each kind of fault hits the same messages regardless of the other kinds", async () => {
+    await fc.assert(
       fc.property(anyImpairment, fc.nat(), (impairment, seed) => {
         const { loss, duplicate, reorderMs } = impairment;
         const all = sampleDelays(impairment, 50, "n0", "n2", seed);

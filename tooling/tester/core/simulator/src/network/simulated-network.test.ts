@@ -338,7 +338,7 @@ describe("the trace", () => {
 
   test("is the same for the same seed", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.nat(), traffic, async (seed, steps) => {
+      fc.property(fc.nat(), traffic, async (seed, steps) => {
         expect(JSON.stringify(await runTraffic(seed, steps))).toBe(
           JSON.stringify(await runTraffic(seed, steps)),
         );
@@ -349,7 +349,7 @@ describe("the trace", () => {
 
   test("has one send per message, followed by exactly one recv or drop", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.nat(), traffic, async (seed, steps) => {
+      fc.property(fc.nat(), traffic, async (seed, steps) => {
         const sent = new Map<number, number>();
         const ended = new Set<number>();
         for (const event of await runTraffic(seed, steps)) {

@@ -57,8 +57,8 @@ test("isFresh is true until the first draw, and again after rewound()", () => {
 });
 
 describe("split", () => {
-  test("is independent of draws from the parent and from siblings", () => {
-    fc.assert(
+  test("is independent of draws from the parent and from siblings", async () => {
+    await fc.assert(
       fc.property(seeds, fc.nat(20), fc.nat(20), (seed, drawn, drawnBySibling) => {
         const early = Random.fromSeed(seed).split("latency");
         const parent = Random.fromSeed(seed);
@@ -71,8 +71,8 @@ describe("split", () => {
     );
   });
 
-  test("gives each name a stream distinct from the others and from the parent's", () => {
-    fc.assert(
+  test("gives each name a stream distinct from the others and from the parent's", async () => {
+    await fc.assert(
       fc.property(seeds, fc.uniqueArray(fc.string(), { minLength: 2, maxLength: 6 }), (seed, purposes) => {
         const root = Random.fromSeed(seed);
         const streams = [root, ...purposes.map((purpose) => root.split(purpose))];
@@ -95,8 +95,8 @@ describe("split", () => {
   });
 });
 
-test("rewound() replays the stream without affecting the original", () => {
-  fc.assert(
+test("rewound() replays the stream without affecting the original", async () => {
+  await fc.assert(
     fc.property(seeds, fc.nat(20), (seed, drawn) => {
       const stream = Random.fromSeed(seed);
       const first = take(5, () => stream.float());
@@ -112,8 +112,8 @@ test("rewound() replays the stream without affecting the original", () => {
 });
 
 describe("draws", () => {
-  test("are the same for the same seed and differ for another", () => {
-    fc.assert(
+  test("are the same for the same seed and differ for another", async () => {
+    await fc.assert(
       fc.property(seeds, seeds, (seedA, seedB) => {
         fc.pre(seedA !== seedB);
         const streams = [seedA, seedA, seedB].map((seed) => Random.fromSeed(seed));
@@ -132,9 +132,9 @@ describe("draws", () => {
     expect(draws.some((draw) => !Number.isInteger(draw * 2 ** 52))).toBe(true);
   });
 
-  test("integer stays below its bound, for any bound up to 2^53", () => {
+  test("integer stays below its bound, for any bound up to 2^53", async () => {
     const bounds = fc.oneof(fc.integer({ min: 1, max: 10 }), fc.integer({ min: 1, max: 2 ** 53 - 1 }));
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, bounds, (seed, bound) => {
         const random = Random.fromSeed(seed);
         for (const draw of take(20, () => random.integer(bound))) {
@@ -169,8 +169,8 @@ describe("draws", () => {
     expect(Math.max(...draws)).toBeGreaterThan(700);
   });
 
-  test("shuffle returns a permutation and does not mutate its argument", () => {
-    fc.assert(
+  test("shuffle returns a permutation and does not mutate its argument", async () => {
+    await fc.assert(
       fc.property(seeds, fc.array(fc.nat()), (seed, items) => {
         const before = [...items];
         const shuffled = Random.fromSeed(seed).shuffle(items);
@@ -190,8 +190,8 @@ describe("draws", () => {
     for (const count of counts.values()) expect(Math.abs(count - 2_000)).toBeLessThan(200);
   });
 
-  test("choice returns one of the items, and rejects an empty array", () => {
-    fc.assert(
+  test("choice returns one of the items, and rejects an empty array", async () => {
+    await fc.assert(
       fc.property(seeds, fc.array(fc.nat(), { minLength: 1 }), (seed, items) => {
         expect(items).toContain(Random.fromSeed(seed).choice(items));
       }),

@@ -28,16 +28,16 @@ describe("arithmetic on 32-bit halves agrees with BigInt", () => {
     fc.constantFrom(0n, 1n, 0xffffffffn, 0x1_0000_0000n, 0xffff_ffff_0000_0000n, 2n ** 64n - 1n),
   );
 
-  test("mix64", () => {
-    fc.assert(
+  test("mix64", async () => {
+    await fc.assert(
       fc.property(anyWord, (value) => {
         expect(toBigInt(mix64(toWord64(value)))).toBe(referenceMix64(value));
       }),
     );
   });
 
-  test("splitMix64", () => {
-    fc.assert(
+  test("splitMix64", async () => {
+    await fc.assert(
       fc.property(anyWord, fc.integer({ min: 1, max: 2 ** 32 }), (seed, index) => {
         const expected = referenceMix64(seed + 0x9e3779b97f4a7c15n * BigInt(index));
         expect(toBigInt(splitMix64(toWord64(seed), index))).toBe(expected);
@@ -45,16 +45,16 @@ describe("arithmetic on 32-bit halves agrees with BigInt", () => {
     );
   });
 
-  test("fnv1a64, including non-ASCII strings", () => {
-    fc.assert(
+  test("fnv1a64, including non-ASCII strings", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom("a", "Z", "0", "/", "é", "€", "🙂") }), (text) => {
         expect(toBigInt(fnv1a64(text))).toBe(referenceFnv1a64(text));
       }),
     );
   });
 
-  test("word64, including negative integers, and xor64", () => {
-    fc.assert(
+  test("word64, including negative integers, and xor64", async () => {
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), fc.maxSafeInteger(), (a, b) => {
         expect(toBigInt(word64(a))).toBe(BigInt.asUintN(64, BigInt(a)));
         expect(toBigInt(xor64(word64(a), word64(b)))).toBe(BigInt.asUintN(64, BigInt(a) ^ BigInt(b)));

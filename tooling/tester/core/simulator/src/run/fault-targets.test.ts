@@ -16,8 +16,11 @@ describe("partitions", () => {
   const createNodes = (count: number): string[] => Array.from({ length: count }, (_, index) => `n${index}`);
 
   /** Checks `property` on random clusters of 1 to 25 nodes, with random seeds. */
-  function forEachGrudge(kind: PartitionKind, property: (grudge: Grudge, nodes: readonly string[]) => void) {
-    fc.assert(
+  async function forEachGrudge(
+    kind: PartitionKind,
+    property: (grudge: Grudge, nodes: readonly string[]) => void,
+  ) {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 25 }), fc.maxSafeInteger(), (count, seed) => {
         const nodes = createNodes(count);
         property(drawGrudge(kind, nodes, Random.fromSeed(seed)), nodes);
@@ -55,8 +58,8 @@ describe("partitions", () => {
   }
 
   describe.each(PARTITION_KINDS)("%s", (kind) => {
-    test("has an entry for every node, which lists only other nodes of the cluster", () => {
-      forEachGrudge(kind, (grudge, nodes) => {
+    test("has an entry for every node, which lists only other nodes of the cluster", async () => {
+      await forEachGrudge(kind, (grudge, nodes) => {
         expect([...grudge.keys()].sort()).toEqual([...nodes].sort());
         for (const [receiver, sources] of grudge) {
           expect(sources.has(receiver)).toBe(false);
@@ -81,16 +84,18 @@ describe("partitions", () => {
     });
   });
 
-  test("one: a single node against all others", () => {
-    forEachGrudge("one", (grudge, nodes) => expectSplit(grudge, nodes, 1));
+  test("one: a single node against all others", async () => {
+    await forEachGrudge("one", (grudge, nodes) => expectSplit(grudge, nodes, 1));
   });
 
-  test("majority: the smaller half, rounded down, against the rest", () => {
-    forEachGrudge("majority", (grudge, nodes) => expectSplit(grudge, nodes, Math.floor(nodes.length / 2)));
+  test("majority: the smaller half, rounded down, against the rest", async () => {
+    await forEachGrudge("majority", (grudge, nodes) =>
+      expectSplit(grudge, nodes, Math.floor(nodes.length / 2)),
+    );
   });
 
-  test("minority-third: less than a third against the rest, and empty with up to three nodes", () => {
-    forEachGrudge("minority-third", (grudge, nodes) => {
+  test("minority-third: less than a third against the rest, and empty with up to three nodes", async () => {
+    await forEachGrudge("minority-third", (grudge, nodes) => {
       expectSplit(grudge, nodes, Math.floor((nodes.length - 1) / 3));
       if (nodes.length <= 3) expect(countBlockedLinks(grudge)).toBe(0);
     });
@@ -100,8 +105,8 @@ describe("partitions", () => {
     const listReachable = (grudge: Grudge, nodes: readonly string[], node: string): string[] =>
       nodes.filter((source) => !drops(grudge, node, source));
 
-    test("lets every node reach a majority, and a minimal one with up to five nodes", () => {
-      forEachGrudge("majorities-ring", (grudge, nodes) => {
+    test("lets every node reach a majority, and a minimal one with up to five nodes", async () => {
+      await forEachGrudge("majorities-ring", (grudge, nodes) => {
         const majority = Math.floor(nodes.length / 2) + 1;
         for (const node of nodes) {
           const reachable = listReachable(grudge, nodes, node).length;
@@ -113,8 +118,8 @@ describe("partitions", () => {
       });
     });
 
-    test("gives each of three or five nodes a different majority", () => {
-      fc.assert(
+    test("gives each of three or five nodes a different majority", async () => {
+      await fc.assert(
         fc.property(fc.constantFrom(3, 5), fc.maxSafeInteger(), (count, seed) => {
           const nodes = createNodes(count);
           const grudge = drawGrudge("majorities-ring", nodes, Random.fromSeed(seed));
@@ -124,8 +129,8 @@ describe("partitions", () => {
       );
     });
 
-    test("is symmetric, except with three nodes, where every link works in one direction only", () => {
-      forEachGrudge("majorities-ring", (grudge, nodes) => {
+    test("is symmetric, except with three nodes, where every link works in one direction only", async () => {
+      await forEachGrudge("majorities-ring", (grudge, nodes) => {
         if (nodes.length !== 3) return expectSymmetric(grudge, nodes);
         for (const a of nodes) {
           for (const b of nodes) if (a !== b) expect(drops(grudge, a, b)).toBe(!drops(grudge, b, a));
@@ -137,7 +142,7 @@ describe("partitions", () => {
       const nodes = createNodes(5);
       const grudge = drawGrudge("majorities-ring", nodes, Random.fromSeed(9));
       const ring = ["n0"];
-      for (let node: string | undefined = "n0"; node !== undefined; ) {
+      for (let node: string | undefined = "n0"; node !== undefined;) {
         node = listReachable(grudge, nodes, node).find((other) => !ring.includes(other));
         if (node !== undefined) ring.push(node);
       }
@@ -156,8 +161,8 @@ describe("one-way faults", () => {
     .integer({ min: 1, max: 30 })
     .map((count) => Array.from({ length: count }, (_, i) => `n${i}`));
 
-  test("never block both directions of a link", () => {
-    fc.assert(
+  test("never block both directions of a link", async () => {
+    await fc.assert(
       fc.property(nodes, fc.constantFrom(...ONE_WAY_KINDS), fc.nat(), (names, kind, seed) => {
         const grudge = drawOneWayGrudge(kind, names, Random.fromSeed(seed));
         const links = [...grudge].flatMap(([receiver, sources]) =>
@@ -179,8 +184,8 @@ describe("targets", () => {
     .integer({ min: 1, max: 30 })
     .map((count) => Array.from({ length: count }, (_, i) => `n${i}`));
 
-  test("are distinct nodes of the cluster, and at least one", () => {
-    fc.assert(
+  test("are distinct nodes of the cluster, and at least one", async () => {
+    await fc.assert(
       fc.property(nodes, fc.constantFrom(...NODE_SPECS), fc.nat(), (names, target, seed) => {
         const drawn = drawTargets(target, names, Random.fromSeed(seed));
         expect(drawn.length).toBeGreaterThan(0);

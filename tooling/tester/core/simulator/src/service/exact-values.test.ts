@@ -40,8 +40,8 @@ describe("equality", () => {
     expect(toCanonicalJson(a) === toCanonicalJson(b)).toBe(equal);
   });
 
-  test("two values have the same canonical JSON if and only if they are equal", () => {
-    fc.assert(
+  test("two values have the same canonical JSON if and only if they are equal", async () => {
+    await fc.assert(
       fc.property(json, json, (a, b) => {
         expect(toCanonicalJson(a) === toCanonicalJson(b)).toBe(areEqual(a, b));
         expect(areEqual(a, readExactJson(toCanonicalJson(a)))).toBe(true);

@@ -70,8 +70,8 @@ describe("prettyEdn", () => {
     expect(prettyEdn(["x".repeat(65), 1])).toContain("\n");
   });
 
-  test("differs from printEdn only in whitespace", () => {
-    fc.assert(
+  test("differs from printEdn only in whitespace", async () => {
+    await fc.assert(
       fc.property(datum, (value) => {
         expect(readEdn(prettyEdn(value))).toStrictEqual(value);
         expect(prettyEdn(value).replaceAll(/\n */g, " ")).toBe(printEdn(value));
@@ -79,8 +79,8 @@ describe("prettyEdn", () => {
     );
   });
 
-  test("breaks a vector of integers if and only if it exceeds the margin", () => {
-    fc.assert(
+  test("breaks a vector of integers if and only if it exceeds the margin", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer()), (items) => {
         const lines = prettyEdn(items).split("\n");
         if (lines.length === 1) expect(printEdn(items).length).toBeLessThanOrEqual(70);

@@ -106,16 +106,16 @@ describe("readEdn", () => {
     expect(second).toBe(first);
   });
 
-  test("round-trips every datum", () => {
-    fc.assert(
+  test("round-trips every datum", async () => {
+    await fc.assert(
       fc.property(datum, (value) => {
         expect(readEdn(printEdn(value))).toStrictEqual(value);
       }),
     );
   });
 
-  test("rejects every truncation of a vector", () => {
-    fc.assert(
+  test("rejects every truncation of a vector", async () => {
+    await fc.assert(
       fc.property(fc.array(datum, { minLength: 1 }), fc.nat(), (items, at) => {
         const text = printEdn(items);
         expect(() => readEdn(text.slice(0, at % text.length))).toThrow(EdnSyntaxError);
@@ -124,7 +124,7 @@ describe("readEdn", () => {
   });
 
   // edn-data rounds large integers and reads 1.0 as 1, so the generated values avoid both.
-  test("agrees with the library edn-data", () => {
+  test("agrees with the library edn-data", async () => {
     const common = fc.letrec((tie) => ({
       value: fc.oneof(
         { maxDepth: 3 },
@@ -136,7 +136,7 @@ describe("readEdn", () => {
         fc.dictionary(fc.constantFrom("a", "b", "ok-count"), tie("value"), { noNullPrototype: true }),
       ),
     })).value;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(common, { minLength: 1 }), (items) => {
         const readWithLibrary = (text: string) =>
           parseEDNString(text, { mapAs: "object", keywordAs: "string" });

@@ -56,11 +56,11 @@ describe("history.txt", () => {
     ]);
   });
 
-  test("round-trips everything but times and the final flag", () => {
+  test("round-trips everything but times and the final flag", async () => {
     const plain = arbitraryOperation
       .map(({ type, process, f, value }) => ({ type, process, f, value }))
       .filter(({ value }) => !/##/.test(printEdn(value)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(plain, { maxLength: 5 }), (operations) => {
         const written = operations.map((operation, index) => ({ ...operation, index, time: index }));
         const read = parseHistoryText(lines(...written.map(printHistoryTextLine)));

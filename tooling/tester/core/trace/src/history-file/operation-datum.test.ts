@@ -38,8 +38,8 @@ describe("an operation in history.edn", () => {
     );
   });
 
-  test("round-trips", () => {
-    fc.assert(
+  test("round-trips", async () => {
+    await fc.assert(
       fc.property(operation, (op) => {
         expect(parse(printEdn(operationDatum(op)))).toStrictEqual(op);
       }),

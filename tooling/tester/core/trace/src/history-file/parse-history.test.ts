@@ -62,8 +62,8 @@ describe("a history", () => {
     expect(parse(text)).toStrictEqual({ history: WRITE, timed: false, ignoredFields: [] });
   });
 
-  test("in Jepsen's format round-trips, as lines and as a vector", () => {
-    fc.assert(
+  test("in Jepsen's format round-trips, as lines and as a vector", async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { minLength: 2 }), (ops) => {
         const timed = ops.map((op, index) => ({ ...op, time: index }));
         const texts = timed.map((op) => printEdn(operationDatum(op)));

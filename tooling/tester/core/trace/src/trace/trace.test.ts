@@ -31,8 +31,8 @@ describe("the JSON encoding of a datum", () => {
     expect(JSON.stringify(datumToJson(datum))).toBe(json);
   });
 
-  test("round-trips every datum", () => {
-    fc.assert(
+  test("round-trips every datum", async () => {
+    await fc.assert(
       fc.property(jsonDatum, (datum) => {
         const text = JSON.stringify(datumToJson(datum));
         // Not `toStrictEqual`: records from fast-check and from JSON may have different prototypes.
@@ -84,8 +84,8 @@ describe("a trace", () => {
     ]);
   });
 
-  test("round-trips every event", () => {
-    fc.assert(
+  test("round-trips every event", async () => {
+    await fc.assert(
       fc.property(fc.array(event), (events) => {
         const trace = parseTrace([traceHeaderLine(HEADER), ...events.map(traceLine), ""].join("\n"));
         expect(trace).toEqual({ header: HEADER, events });
@@ -93,8 +93,8 @@ describe("a trace", () => {
     );
   });
 
-  test("prints an event the same whatever the order of its keys", () => {
-    fc.assert(
+  test("prints an event the same whatever the order of its keys", async () => {
+    await fc.assert(
       fc.property(event, (original) => {
         expect(traceLine(reverseKeys(original))).toBe(traceLine(original));
       }),

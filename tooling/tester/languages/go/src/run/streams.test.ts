@@ -5,8 +5,8 @@ import { StdinQueue } from "./stdin-queue.ts";
 
 const texts = fc.array(fc.string({ unit: fc.constantFrom("a", "\n", "é", "€", "😀", "\ufeff") }));
 
-test("a program that copies stdin to stdout reproduces any text, whatever the size of its buffer", () => {
-  fc.assert(
+test("a program that copies stdin to stdout reproduces any text, whatever the size of its buffer", async () => {
+  await fc.assert(
     fc.property(texts, fc.integer({ min: 1, max: 40 }), (lines, bufferBytes) => {
       const stdin = new StdinQueue();
       const stdout = new StringDecoder();

@@ -87,22 +87,22 @@ const { json, datum } = fc.letrec<{ json: ExactJson; datum: Datum }>((tie) => ({
   ),
 }));
 
-test("any body arrives as if it had been printed and parsed", () => {
+test("any body arrives as if it had been printed and parsed", async () => {
   const property = fc.property(json, (body) => {
     expect(transfer({ ...ENVELOPE, body })).toEqual({
       ...ENVELOPE,
       body: readExactJson(printExactJson(body)),
     });
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
-test("any operation arrives as if it had been read from a trace", () => {
+test("any operation arrives as if it had been read from a trace", async () => {
   const property = fc.property(datum, (value) => {
     const event: TraceEvent = { kind: "op", at: 1, op: { ...OPERATION, value } };
     expect(transfer(event)).toEqual(parseTraceLine(traceLine(event)));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test("a batch that outgrows its buffer keeps all events in order", () => {

@@ -63,9 +63,9 @@ it.each([
   expect(passesReadOk(body)).toBe(false);
 });
 
-it("accepts any text and any offset", () => {
+it("accepts any text and any offset", async () => {
   const piece = fc.constantFrom(...'{ } ( ) ] " r#" \' /* */ // \n let = => ; fn a é \\'.split(" "));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), fc.nat(40), (pieces, offset) => {
       expect(() => listPassedTypes(parseTokenTrees(pieces.join("")), offset)).not.toThrow();
     }),

@@ -12,9 +12,9 @@ function createGraph(targets: readonly (readonly number[])[]) {
   return { files, imports };
 }
 
-it("a script has the facts of exactly the files that it reaches, also through cycles", () => {
+it("a script has the facts of exactly the files that it reaches, also through cycles", async () => {
   const graphs = fc.array(fc.array(fc.nat(7), { maxLength: 2 }), { minLength: 1, maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(graphs, (targets) => {
       const { files, imports } = createGraph(targets);
       const listFacts = collectFacts(files, imports, ({ text }) => text);

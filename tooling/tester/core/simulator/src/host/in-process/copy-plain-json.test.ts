@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { copyPlainJson } from "./copy-plain-json.ts";
 
-test("a copy is what printing and parsing would give", () => {
+test("a copy is what printing and parsing would give", async () => {
   const values = fc.anything({
     withBigInt: true,
     withBoxedValues: true,
@@ -17,7 +17,7 @@ test("a copy is what printing and parsing would give", () => {
     const copy = copyPlainJson(value);
     if (copy !== undefined) expect(copy).toStrictEqual(readExactJson(JSON.stringify(value)));
   });
-  fc.assert(isFaithful, { numRuns: 1_000 });
+  await fc.assert(isFaithful, { numRuns: 1_000 });
 });
 
 test("a usual message is copied, and shares no memory with the original", () => {

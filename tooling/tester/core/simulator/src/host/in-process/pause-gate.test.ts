@@ -17,7 +17,7 @@ const actions = fc.array(
 
 test("runs each task exactly once, in order, and never while closed", async () => {
   await fc.assert(
-    fc.asyncProperty(actions, async (script) => {
+    fc.property(actions, async (script) => {
       const { clock, gate, runUntil } = setUp();
       const submitted: number[] = [];
       const executed: number[] = [];

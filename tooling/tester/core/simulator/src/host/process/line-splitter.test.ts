@@ -36,7 +36,7 @@ describe("lines", () => {
 
   test("do not depend on the chunk boundaries", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(line),
         fc.array(fc.nat()),
         fc.constantFrom("\n", "\r\n", "\r"),

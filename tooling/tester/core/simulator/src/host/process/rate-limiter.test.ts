@@ -31,9 +31,9 @@ test("lowers the limit to a tenth after the first violation", () => {
 });
 
 // This invariant bounds memory: a reader that obeys the limiter overshoots by at most one chunk per window.
-test("admits at most the limit plus one chunk per window", () => {
+test("admits at most the limit plus one chunk per window", async () => {
   const chunks = fc.array(fc.record({ lines: fc.nat(60), wait: fc.nat(SECOND_NS / 2) }), { maxLength: 100 });
-  fc.assert(
+  await fc.assert(
     fc.property(chunks, (stream) => {
       const limiter = new RateLimiter(limit);
       let now = 0;

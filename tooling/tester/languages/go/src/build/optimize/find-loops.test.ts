@@ -14,8 +14,8 @@ function listLoops(elements: readonly Element[]): number[][] {
   );
 }
 
-test("every edge goes forward, or to the head of a loop that contains its source", () => {
-  fc.assert(
+test("every edge goes forward, or to the head of a loop that contains its source", async () => {
+  await fc.assert(
     fc.property(graphs, (successors) => {
       const elements = findLoops(successors);
       const order = listBlocks(elements);

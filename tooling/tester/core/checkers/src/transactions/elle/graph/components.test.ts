@@ -39,8 +39,8 @@ function reachability(graph: Graph, relations: number): boolean[][] {
   return reach;
 }
 
-test("two vertices are in one component exactly when each can be reached from the other", () => {
-  fc.assert(
+test("two vertices are in one component exactly when each can be reached from the other", async () => {
+  await fc.assert(
     fc.property(graphs, fc.constantFrom(1, 2, 3), (graph, relations) => {
       const component = stronglyConnected(graph, relations);
       const reach = reachability(graph, relations);
@@ -53,8 +53,8 @@ test("two vertices are in one component exactly when each can be reached from th
   );
 });
 
-test("components are numbered against the direction of the edges between them", () => {
-  fc.assert(
+test("components are numbered against the direction of the edges between them", async () => {
+  await fc.assert(
     fc.property(graphs, (graph) => {
       const component = stronglyConnected(graph, 3);
       for (let a = 0; a < graph.size; a++) {

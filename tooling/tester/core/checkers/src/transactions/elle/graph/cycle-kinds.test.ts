@@ -111,8 +111,8 @@ const ringGraphs = relations
     ),
   );
 
-test("the kinds found are those of all simple cycles, and each witness is a shortest one", () => {
-  fc.assert(
+test("the kinds found are those of all simple cycles, and each witness is a shortest one", async () => {
+  await fc.assert(
     fc.property(ringGraphs, ({ size, edges }) => {
       const graph = graphOf(size, edges);
       const cycles = allCycles(graph).map((cycle) => ({
