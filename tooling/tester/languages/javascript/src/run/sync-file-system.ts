@@ -262,7 +262,10 @@ function toStats(status: FileStatus, options?: StatOptions): object {
   const numbers = { ...FIXED_STATS, mode, nlink: linkCount, ino: inodeId, size, blocks };
   const stats = Object.assign(Object.create(options?.bigint ? BIGINT_STATS : Stats.prototype), numbers);
   for (const name of ["atime", "mtime", "ctime", "birthtime"]) {
-    Object.assign(stats, { [name]: new Date(modifiedAtMs), [`${name}Ms`]: modifiedAtMs });
+    // Do not assign the date, because the setter in Node 26.0 would make the property non-enumerable.
+    const value = new Date(modifiedAtMs);
+    Object.defineProperty(stats, name, { value, enumerable: true, writable: true, configurable: true });
+    stats[`${name}Ms`] = modifiedAtMs;
     if (options?.bigint) stats[`${name}Ns`] = modifiedAtMs * NS_PER_MS;
     // Node's own getter reads private fields.
     if (`${name}Instant` in stats) stats[`${name}Instant`] = stats[name].toTemporalInstant?.();
