@@ -63,6 +63,7 @@ test.each([
   "Array.prototype",
   "JSON.parse",
   "Intl.Collator",
+  "Temporal",
   "Object.getPrototypeOf([].values())",
   "echo.echo",
   "RpcError.prototype",

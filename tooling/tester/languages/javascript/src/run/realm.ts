@@ -40,7 +40,11 @@ const RARE_GLOBALS = ["Atomics", "DataView", "Intl", "Temporal", "WebAssembly"];
 /** Stack frames captured per error, before Node and simulator frames are filtered out. */
 const STACK_TRACE_LIMIT = 30;
 
-const GET_GLOBAL = new vm.Script("globalThis");
+/**
+ * Reads `Temporal` first, because V8 creates it on first use, in the realm of the reader. If we read it from
+ * outside, all nodes would share the thread's copy, and with it one `Temporal.Now`.
+ */
+const GET_GLOBAL = new vm.Script("globalThis.Temporal; globalThis");
 
 /** Creates values whose prototypes cannot be reached from the global object. */
 const CREATE_SAMPLES = new vm.Script(`[
