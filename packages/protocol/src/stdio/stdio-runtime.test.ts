@@ -40,7 +40,7 @@ test("input that arrived before a timer was due is read before the timer fires",
     });
     // The reply reaches the OS immediately, but the process stays busy until after the deadline.
     writer.write("reply");
-    for (const end = performance.now() + 5; performance.now() < end; );
+    for (const end = performance.now() + 5; performance.now() < end;);
   });
   expect(seen).toEqual(["reply", "deadline"]);
   writer.destroy();

@@ -63,7 +63,7 @@ function isBlank(bytes: Uint8Array, line: Line): boolean {
 }
 
 function* splitLines(bytes: Uint8Array): Iterable<Line> {
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const newline = bytes.indexOf(NEWLINE, start);
     const end = newline < 0 ? bytes.length : newline;
     yield { start, end };

@@ -71,7 +71,7 @@ export function readSource({ root }: Pick<SourceTree, "root">, path: string): st
 /** Lists the folders at and above a file, from the nearest to the root. */
 export function listParentFolders(file: string): readonly string[] {
   const folders: string[] = [];
-  for (let folder = file; folder !== dirname(folder); ) {
+  for (let folder = file; folder !== dirname(folder);) {
     folder = dirname(folder);
     folders.push(folder);
   }

@@ -93,7 +93,7 @@ export class Channel {
     try {
       process.kill(this.pid, "SIGURG");
       let line = "";
-      for (let ticks = 0; ticks < LAST_WORDS_TICKS; ) {
+      for (let ticks = 0; ticks < LAST_WORDS_TICKS;) {
         const piece = this.#keeper.read();
         if (piece === "") ticks += 1;
         line += piece;
@@ -120,7 +120,7 @@ export class Channel {
     const bytes =
       typeof payload === "string" ? Buffer.from(line + payload) : Buffer.concat([Buffer.from(line), payload]);
     try {
-      for (let sent = 0; sent < bytes.length; ) sent += writeSync(this.#requestFd, bytes, sent);
+      for (let sent = 0; sent < bytes.length;) sent += writeSync(this.#requestFd, bytes, sent);
     } catch {
       throw new ProcessLost("ended");
     }

@@ -80,7 +80,7 @@ export class StandardStreams {
       this.#system.writeStderr(text);
       return;
     }
-    for (let start = 0; start < text.length; ) {
+    for (let start = 0; start < text.length;) {
       const newline = text.indexOf("\n", start);
       const end = newline < 0 ? text.length : newline;
       this.#system.writeStdout(text.slice(start, end + 1), this.#takeSender(text.slice(start, end)));

@@ -45,7 +45,7 @@ export function readShebang(path: string): string {
 }
 
 function findVirtualEnvironment(file: string, directory: string): string | null {
-  for (let folder = file; folder !== dirname(folder); ) {
+  for (let folder = file; folder !== dirname(folder);) {
     folder = dirname(folder);
     const interpreters = ENVIRONMENT_FOLDERS.map((name) => join(folder, name, "bin", "python"));
     const found = interpreters.find((interpreter) => hasExecuteBit(resolve(directory, interpreter)));
