@@ -31,3 +31,13 @@ test("Unicode escapes, spaces and `__proto__` are read as JSON defines them", ()
 test("an invalid escape is a syntax error", () => {
   expect(() => parseJson(String.raw`{"\x":1}`)).toThrow(SyntaxError);
 });
+
+test("the last of several spellings of a key wins", () => {
+  expect(parseJson(String.raw`{"\/":1,"/":2,"\/":3}`)).toEqual({ "/": 3 });
+});
+
+test("deep nesting under an escaped key does not overflow the stack", () => {
+  const depth = 20_000;
+  const text = `{"\\n":${"[".repeat(depth)}${"]".repeat(depth)}}`;
+  expect(Object.keys(parseJson<object>(text))).toEqual(["\n"]);
+});

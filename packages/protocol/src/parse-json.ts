@@ -20,20 +20,32 @@ export function parseJson<Value = unknown>(text: string, reviver?: Reviver): Val
   if (!text.includes("\\") || !ESCAPED_KEY.test(text)) return JSON.parse(text, reviver);
   // Check the syntax of the original text, so that an error quotes it.
   JSON.parse(text);
-  return JSON.parse(text.replace(ESCAPE_OR_PERCENT, percentEncode), (key, encoded) => {
-    const value = percentDecode(encoded);
-    return reviver === undefined ? value : reviver(decodeURIComponent(key), value);
-  });
+  const encodedText = text.replace(ESCAPE_OR_PERCENT, percentEncode);
+  if (reviver !== undefined) {
+    return JSON.parse(encodedText, (key, value) => reviver(decodeURIComponent(key), percentDecode(value)));
+  }
+  // Use a queue, because a reviver would overflow the stack on deeply nested text.
+  const root: { value: Value } = { value: JSON.parse(encodedText) };
+  const holders: object[] = [root];
+  for (const holder of holders) {
+    for (const [key, encoded] of Object.entries(holder)) {
+      const value = percentDecode(encoded);
+      Reflect.set(holder, key, value);
+      if (typeof value === "object" && value !== null) holders.push(value);
+    }
+  }
+  return root.value;
 }
 
 /** Rewrites an escape sequence or a percent sign without a backslash. */
 function percentEncode(sequence: string): string {
   const character: string = JSON.parse(`"${sequence}"`);
-  // Encode only ASCII, because `encodeURIComponent` rejects half of a surrogate pair.
-  return character < "\x80" ? encodeURIComponent(character) : character;
+  // Encode only what cannot appear literally, so that two spellings of one key stay equal.
+  const needsEncoding = character < " " || '"\\%'.includes(character);
+  return needsEncoding ? encodeURIComponent(character) : character;
 }
 
-/** Decodes a string, or the keys of an object whose values are already decoded. */
+/** Decodes a string, or an object's keys but not its values. */
 function percentDecode(value: unknown): unknown {
   if (typeof value === "string") return decodeURIComponent(value);
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
