@@ -8,6 +8,8 @@ test.each([
   "export default 1;",
   "import.meta.url;",
   "export {};",
+  "export /** a * b */ {};",
+  "export // nothing\r\n{};",
   "export /* types */ { /* none */ };",
 ])("%s is an ES module", (code) => {
   expect(lexModule(code, "a.js").hasEsSyntax).toBe(true);

@@ -17,7 +17,7 @@ export interface LexedModule {
 }
 
 /** Matches the start of an export list, with any comments before the brace. */
-const EXPORT_LIST = /\bexport(?:\s|\/\*[^*]*\*\/)*\{/g;
+const EXPORT_LIST = /\bexport(?:\s|\/\*[^*]*\*+(?:[^*/][^*]*\*+)*\/|\/\/[^\n]*\n)*\{/g;
 
 export function lexModule(code: string, path: string): LexedModule {
   const [imports, exports] = parse(code, path);
