@@ -1,9 +1,8 @@
-import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { PARTS } from "@gossip-glomers/challenges";
 import { JAVASCRIPT_LANGUAGE } from "@gossip-glomers/javascript/runtimes/program";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it } from "vitest";
 import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
 import { listRealTimeCommand, stateVerdict } from "./conclude.ts";
 
@@ -21,28 +20,19 @@ it("latencies are measured in real time by test, which remembers no --bin", () =
 });
 
 it.each([
-  { version: "20.20.2", shebang: "node", isOffered: false },
-  { version: "22.18.0", shebang: "node", isOffered: true },
-  { version: "20.20.2", shebang: "bun", isOffered: true },
-])(
-  "real time is offered only if TypeScript starts: under $shebang, with Node $version in the shell",
-  ({ version, shebang, isOffered }) => {
-    const part = PARTS.find(({ id }) => id === "3d");
-    if (part === undefined) throw new Error("there is no part 3d");
-    const directory = createProject({
-      "node.ts": `#!/usr/bin/env ${shebang}\n`,
-      "bin/node": `#!/bin/sh\necho v${version}\n`,
-    });
-    chmodSync(join(directory, "bin/node"), 0o755);
-    vi.stubEnv("PATH", join(directory, "bin"));
-    onTestFinished(() => void vi.unstubAllEnvs());
-    const subject = { kind: "module", file: "node.ts", args: [] } as const;
-    const program = { subject, path: join(directory, "node.ts"), language: JAVASCRIPT_LANGUAGE };
-    const context = { directory, output: createRecordedOutput() };
-    const lines = listRealTimeCommand(part, program, { store: [], args: [] }, context);
-    expect(lines).toHaveLength(isOffered ? 1 : 0);
-  },
-);
+  { firstLine: "#!/usr/bin/env node", isOffered: true },
+  { firstLine: "#!/usr/bin/env bun", isOffered: true },
+  { firstLine: "export {};", isOffered: false },
+])("real time is offered only if TypeScript starts itself: $firstLine", ({ firstLine, isOffered }) => {
+  const part = PARTS.find(({ id }) => id === "3d");
+  if (part === undefined) throw new Error("there is no part 3d");
+  const directory = createProject({ "node.ts": `${firstLine}\n` });
+  const subject = { kind: "module", file: "node.ts", args: [] } as const;
+  const program = { subject, path: join(directory, "node.ts"), language: JAVASCRIPT_LANGUAGE };
+  const context = { directory, output: createRecordedOutput() };
+  const lines = listRealTimeCommand(part, program, { store: [], args: [] }, context);
+  expect(lines).toHaveLength(isOffered ? 1 : 0);
+});
 
 it.each([
   ["official", "Challenge 3c failed."],
