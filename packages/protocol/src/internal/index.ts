@@ -25,3 +25,4 @@ export { createLwwKv } from "../services/lww-kv.ts";
 export { createSeqKv, type SeqKvPolicy } from "../services/seq-kv.ts";
 export type { Draw, Service, ServiceReply, ServiceRequest, ValueType } from "../services/service.ts";
 export { createSchemaCheck } from "../standard-schema.ts";
+export { UsageError } from "../stdio/read-options.ts";

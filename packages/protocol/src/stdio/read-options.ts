@@ -6,8 +6,8 @@
  */
 import { describeValidValues, isValidValue, type Option, type Options, type ValuesOf } from "../options.ts";
 
-/** An invalid command line or environment variable. */
-export class UsageError extends Error {
+/** An invalid command line or environment variable. `runNode` prints it without a stack trace. */
+export class UsageError extends RangeError {
   override readonly name: string = "UsageError";
 }
 

@@ -41,3 +41,16 @@ test.each<[exports: unknown, args: readonly string[], message: RegExp]>([
 ])("%o with %o is rejected", async (exports, args, message) => {
   await expect(configureServer(exports, args)).rejects.toThrow(message);
 });
+
+test.each([
+  ["UsageError", "InvalidServer"],
+  ["TypeError", "TypeError"],
+])("a %s from createServer is reported as %s", async (thrownName, reportedName) => {
+  const createServer = () => {
+    throw Object.assign(new Error("the options conflict"), { name: thrownName });
+  };
+  await expect(configureServer({ options, createServer }, ["--profile", "quick"])).rejects.toMatchObject({
+    name: reportedName,
+    message: expect.stringContaining("the options conflict"),
+  });
+});

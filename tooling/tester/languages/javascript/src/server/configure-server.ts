@@ -55,9 +55,14 @@ export async function configureServer(
     createConfiguredServer(exports, values);
     return (instance) => createConfiguredServer(instance, values);
   } catch (error) {
-    if (error instanceof UsageError) throw new InvalidServer(`Must have valid options: ${error.message}`);
+    if (isUsageError(error)) throw new InvalidServer(`Must have valid options: ${error.message}`);
     throw error;
   }
+}
+
+/** Compares names, because `createServer` throws the class from the module's own copy of the library. */
+function isUsageError(error: unknown): error is UsageError {
+  return Object(error).name === "UsageError";
 }
 
 function getDefaultServer(exports: unknown): Server {
