@@ -15,7 +15,7 @@ export class NodeProcess {
   readonly #stderr: Promise<string>;
 
   constructor(executable: string, args: readonly string[]) {
-    this.#name = args.at(-1) ?? executable;
+    this.#name = args.join(" ");
     // Pass only PATH. Variables such as `NODE_EXTRA_CA_CERTS` can triple startup time, which would skew the
     // ratios.
     this.#child = spawn(executable, args, { env: { PATH: process.env.PATH } });
