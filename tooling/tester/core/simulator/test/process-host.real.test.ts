@@ -164,7 +164,7 @@ describe("a failed start names its cause when", () => {
 });
 
 test("a script without a shebang line runs even if the system refuses it, as macOS does", async () => {
-  const refusal = Object.assign(new Error("spawn Unknown system error -8"), { errno: -8 });
+  const refusal = Object.assign(new Error("spawn ENOEXEC"), { errno: -8, code: "ENOEXEC" });
   vi.spyOn(pipes, "spawnWithPipes").mockRejectedValueOnce(refusal);
   await startNode({ bin: await writeScript('exec "$@"\n'), args: [process.execPath, PUPPET_NODE] });
   expect(started[0]?.programWarning).toContain("no shebang line");
