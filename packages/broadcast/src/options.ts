@@ -1,5 +1,13 @@
-/** The final solution's options, declared once for the command line, `--help` and `createServer`. */
-export const serverOptions = {
+/** The options, declared once for the command line, `--help` and `createServer`. */
+import type { ValuesOf } from "@gossip-glomers/protocol";
+
+export const options = {
+  part: {
+    type: "choice",
+    choices: ["final", "3a", "3b", "3c", "3d", "3e", "anti-entropy", "cumulative-acks"],
+    default: "final",
+    description: "The solution to run. Only the final one uses the other options.",
+  },
   profile: {
     type: "choice",
     choices: ["quick", "frugal"],
@@ -9,4 +17,5 @@ export const serverOptions = {
   },
 } as const;
 
-export type Profile = (typeof serverOptions.profile.choices)[number];
+/** The values of the final solution's options. */
+export type BroadcastOptions = Omit<ValuesOf<typeof options>, "part">;

@@ -11,16 +11,16 @@
  * `packages/protocol/src/gossip/gossip-log.ts`. This file makes each value an entry of that log, and
  * chooses the trade-off between latency and messages.
  */
-import { broadcast, type Json, type Node } from "@gossip-glomers/protocol";
+import { broadcast, type Json, type Node, type NodeSetup } from "@gossip-glomers/protocol";
 import { GossipLog, type GossipLogOptions } from "@gossip-glomers/protocol/gossip";
 import { GrowOnlySet } from "./grow-only-set.ts";
-import type { Profile } from "./options.ts";
+import type { BroadcastOptions } from "./options.ts";
 
 /**
  * The times below are the longest that a value travels, with 100 ms of latency and no faults. Maelstrom's
  * stable latency is lower: it ends at the last read that misses the value, not at the value's arrival.
  */
-export const PROFILES: Readonly<Record<Profile, GossipLogOptions>> = {
+export const PROFILES: Readonly<Record<BroadcastOptions["profile"], GossipLogOptions>> = {
   // Challenge 3d allows 600 ms. A value goes to the hub immediately (100 ms), waits for its batch (230 ms)
   // and goes out to all nodes (100 ms), which leaves 170 ms for a busy machine. Acknowledgements are not
   // urgent: they travel with the node's next value, or in the next round.
@@ -34,11 +34,11 @@ export const PROFILES: Readonly<Record<Profile, GossipLogOptions>> = {
   frugal: { intervalMs: 1_300 },
 };
 
-export function createFinalServer(logOptions: GossipLogOptions): (node: Node) => void {
-  return (node) => node.onInit(() => serveBroadcast(node, logOptions));
+export function createFinalServer({ profile }: BroadcastOptions): NodeSetup {
+  return (node) => node.onInit(() => serveBroadcast(node, PROFILES[profile]));
 }
 
-function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {
+export function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {
   const messages = new GrowOnlySet();
   const log = new GossipLog<Json>(node, logOptions, { apply: (message) => messages.add(message) });
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The executable that Maelstrom runs, once per node. */
+/** The executable for Maelstrom's `--bin`. */
 import { runNode } from "@gossip-glomers/protocol/stdio";
 import manifest from "../package.json" with { type: "json" };
 import { createServer, options } from "./index.ts";

@@ -1,5 +1,13 @@
-/** The options of the final solution, declared once for the command line, `--help` and `createServer`. */
-export const serverOptions = {
+/** The options, declared once for the command line, `--help` and `createServer`. */
+import type { ValuesOf } from "@gossip-glomers/protocol";
+
+export const options = {
+  part: {
+    type: "choice",
+    choices: ["final", "6a", "6b", "6c"],
+    default: "final",
+    description: "The solution to run. Only the final one uses the other options.",
+  },
   interval: {
     type: "number",
     unit: "ms",
@@ -8,3 +16,6 @@ export const serverOptions = {
     description: "The time between gossip rounds. Longer intervals cost fewer messages.",
   },
 } as const;
+
+/** The values of the final solution's options. */
+export type TxnOptions = Omit<ValuesOf<typeof options>, "part">;

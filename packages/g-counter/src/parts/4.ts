@@ -10,6 +10,8 @@ import { seqKv } from "@gossip-glomers/kv-client";
 import { gCounter, type Node } from "@gossip-glomers/protocol";
 
 export function server(node: Node): void {
+  // A delta beyond 2⁵³ could not be added exactly.
+  node.refuseUnsafeIntegers(gCounter);
   const kv = seqKv<number>(node);
 
   node.serve(gCounter, {

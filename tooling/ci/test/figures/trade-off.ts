@@ -3,8 +3,9 @@
  * broadcast part is a dot. The final solution has two batching modes, and each is a curve.
  */
 
-import { createFinalServer, PROFILES } from "@gossip-glomers/broadcast/src/server";
+import { PROFILES, serveBroadcast } from "@gossip-glomers/broadcast/src/server";
 import type { SimulatedRun } from "@gossip-glomers/cli/simulate";
+import type { NodeSetup } from "@gossip-glomers/protocol";
 import { BROADCAST } from "./designs.ts";
 import { runOnce } from "./run.ts";
 import { drawArea, drawDot, drawLine, drawPicture, drawRing, drawText, type Point } from "./svg.ts";
@@ -74,7 +75,8 @@ async function drawCurve({ profile, option, intervalsMs, title, titleOffset }: C
   const points: Point[] = [];
   const marks: string[] = [];
   for (const intervalMs of intervalsMs) {
-    const server = createFinalServer({ ...PROFILES[profile], [option]: intervalMs });
+    const logOptions = { ...PROFILES[profile], [option]: intervalMs };
+    const server: NodeSetup = (node) => node.onInit(() => serveBroadcast(node, logOptions));
     const point = locateRun(await runOnce(server, BROADCAST.load));
     points.push(point);
     marks.push(drawDot(point, "accent"));
