@@ -1,4 +1,4 @@
-/** Challenge 1: reply to each `echo` request with the value that it carries (MAELSTROM.md 10.1). */
+/** Challenge 1: reply to each `echo` request with the value that it carries. */
 import { echo, type Node } from "@gossip-glomers/protocol";
 
 /** Registers the `echo` handler. The node itself handles `init`, and wraps the result in an `echo_ok`. */

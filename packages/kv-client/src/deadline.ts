@@ -1,9 +1,9 @@
 import type { Runtime } from "@gossip-glomers/protocol";
 
 /**
- * Maelstrom's clients time out after 5 s (MAELSTROM.md 7.1), and after one late reply Maelstrom stops
- * reading from the node. The margin of 500 ms is needed because a node can only count from when it receives a
- * request, which may have been queued behind a delayed message on the same link (MAELSTROM.md 5).
+ * Maelstrom's clients time out after 5 s, and after one late reply Maelstrom stops reading from the node. The
+ * margin of 500 ms is needed because a node can only count from when it receives a request, which may have
+ * been queued behind a delayed message on the same link.
  */
 const DEFAULT_DURATION_MS = 4_500;
 

@@ -1,8 +1,8 @@
 import type { Json } from "@gossip-glomers/protocol";
 
 /**
- * Compares values structurally, as the services do (MAELSTROM.md 11.1): 1 differs from "1", and the
- * order of an object's keys does not matter. `undefined` stands for a missing key and equals only itself.
+ * Compares values structurally, as the services do: 1 differs from "1", and the order of an object's keys
+ * does not matter. `undefined` stands for a missing key and equals only itself.
  */
 export function isJsonEqual(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true;

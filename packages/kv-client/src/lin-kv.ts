@@ -1,6 +1,6 @@
 /**
- * The client of `lin-kv`, a linearizable store (Herlihy and Wing 1990; MAELSTROM.md 11.2). Each request
- * takes effect at one instant between its sending and its reply, so reads are never stale.
+ * The client of `lin-kv`, a linearizable store (Herlihy and Wing 1990). Each request takes effect at one
+ * instant between its sending and its reply, so reads are never stale.
  */
 import type { Json, Node } from "@gossip-glomers/protocol";
 import { assertJson } from "./assert-json.ts";

@@ -1,5 +1,5 @@
 /**
- * The client of `seq-kv`, a sequentially consistent store (Lamport 1979; MAELSTROM.md 11.2).
+ * The client of `seq-kv`, a sequentially consistent store (Lamport 1979).
  *
  * Maelstrom's implementation behaves as follows:
  *

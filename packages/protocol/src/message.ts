@@ -1,5 +1,5 @@
 /**
- * The envelope of a message, and the fields common to all bodies (MAELSTROM.md 4.1).
+ * The envelope of a message, and the fields common to all bodies.
  *
  * The envelope allows no other keys: Maelstrom stops reading from a node that adds one.
  */

@@ -1,6 +1,6 @@
 /**
- * Challenge 2: globally unique IDs without coordination (MAELSTROM.md 10.2). This file has the handler,
- * and `id-generator.ts` the algorithm.
+ * Challenge 2: globally unique IDs without coordination. This file has the handler, and `id-generator.ts` the
+ * algorithm.
  */
 import { type Node, uniqueIds } from "@gossip-glomers/protocol";
 import { createIdGenerator, type IdGenerator } from "./id-generator.ts";

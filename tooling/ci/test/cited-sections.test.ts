@@ -56,6 +56,13 @@ test("every section of MAELSTROM.md that a comment cites exists", () => {
   expect(cited.filter(({ section }) => !sections.has(section))).toEqual([]);
 });
 
+test("no comment in packages/ cites MAELSTROM.md, which the packages do not ship", () => {
+  const published = sources.filter((path) => path.startsWith("packages/") && !path.endsWith(".test.ts"));
+  expect(published).not.toEqual([]);
+  const citing = published.filter((path) => readFileSync(join(root, path), "utf8").includes("MAELSTROM.md"));
+  expect(citing).toEqual([]);
+});
+
 test.each([
   ["(MAELSTROM.md 10.8, 15.4)", ["10.8", "15.4"]],
   ["(MAELSTROM.md sections\n * 4.2, 2.6 and 16)", ["4.2", "2.6", "16"]],

@@ -50,22 +50,18 @@ export function server(node: Node): void {
 const SERVER_TEST = `import { pnCounter } from "@gossip-glomers/protocol";
 import { cluster } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
-import { createServer } from "./index.ts";
+import { server } from "./index.ts";
 
 test("an add reaches the other node", async () => {
-  const { node, advance } = await cluster(createServer(), { nodes: 2 });
+  const { node, advance } = await cluster(server, { nodes: 2 });
   await node("n0").request("c1", pnCounter.add, { delta: -3 });
   await advance(2000);
   expect(await node("n1").request("c2", pnCounter.read, {})).toEqual({ value: -3 });
 });
 `;
 
-/** The edits of step 3. Each applies only if the step quotes both its file and its `code`. */
-const EDITS = [
-  { file: "src/bin.ts", code: "src/bin.ts", from: "glomers-echo", to: "glomers-pn-counter" },
-  { file: "src/index.ts", code: "./server.ts", from: /(?<=\{ server \} from )".*"/, to: '"./server.ts"' },
-  { file: "src/index.ts", code: "{}", from: /(?<=const options = ).*? as const/s, to: "{}" },
-];
+/** The edits of step 3. Each applies only if the step quotes its file. */
+const EDITS = [{ file: "src/bin.ts", from: "glomers-echo", to: "glomers-pn-counter" }];
 
 const page = documents.find(({ path }) => path === "docs/internals/development.md")?.text ?? "";
 const recipe = page.split(/^#+ /m).find((section) => section.startsWith("Add a solution\n")) ?? "";
@@ -129,8 +125,8 @@ function adaptSources(folder: string): void {
     "src/server.test.ts": SERVER_TEST,
     "README.md": "# A counter\n",
   });
-  for (const { file, code, from, to } of EDITS) {
-    if (!isQuoted(file) || !isQuoted(code)) continue;
+  for (const { file, from, to } of EDITS) {
+    if (!isQuoted(file)) continue;
     writeFileSync(join(folder, file), readFileSync(join(folder, file), "utf8").replace(from, to));
   }
 }

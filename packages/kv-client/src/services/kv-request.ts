@@ -1,6 +1,6 @@
 /**
- * The semantics of read, write and cas on a single key (MAELSTROM.md 11.1). The three key-value services
- * differ only in the state against which they evaluate a request.
+ * The semantics of read, write and cas on a single key. The three key-value services differ only in the state
+ * against which they evaluate a request.
  */
 import type { ServiceReply, ServiceRequest, ValueType } from "./service.ts";
 

@@ -1,5 +1,5 @@
 /**
- * Maelstrom's services as state machines, without a network (MAELSTROM.md 11).
+ * Maelstrom's services as state machines, without a network.
  *
  * They are generic in their values. A test stores what `JSON.parse` returns, while the simulator must tell 1
  * from 1.0 and keep large integers exact, as Maelstrom does.

@@ -1,5 +1,5 @@
 /**
- * Maelstrom's error codes (MAELSTROM.md 7.3).
+ * Maelstrom's error codes.
  *
  * A definite error guarantees that the operation did not happen and never will. After an indefinite error the
  * outcome is unknown, and a checker must allow for both possibilities.

@@ -5,7 +5,7 @@ import { isCallError, markCallError } from "./call-error.ts";
 import { type ErrorName, errorDefinition } from "./registry.ts";
 
 /**
- * The body of an error reply (MAELSTROM.md 7.3).
+ * The body of an error reply.
  * @category Handling errors
  */
 export interface ErrorBody {

@@ -1,5 +1,5 @@
 /**
- * Handles `init`, which gives a node its identity (MAELSTROM.md 2).
+ * Handles `init`, which gives a node its identity.
  *
  * `init` is idempotent: a duplicate gets the same reply, because its sender may have missed the first one.
  * An `init` with a different identity is rejected.

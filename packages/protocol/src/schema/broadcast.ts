@@ -1,4 +1,4 @@
-/** Workload `broadcast` (MAELSTROM.md 10.3). */
+/** Workload `broadcast`. */
 import { anything, list, listOrNull, map, string } from "./json-schema.ts";
 import type { Protocol, Rpc } from "./rpc.ts";
 

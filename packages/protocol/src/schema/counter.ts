@@ -1,6 +1,6 @@
 /**
- * Workloads `g-counter` and `pn-counter` (MAELSTROM.md 10.5). Their schemas are identical: Maelstrom
- * sends no negative deltas in `g-counter`, but its schema does not forbid them.
+ * Workloads `g-counter` and `pn-counter`. Their schemas are identical: Maelstrom sends no negative deltas in
+ * `g-counter`, but its schema does not forbid them.
  */
 import { integer } from "./json-schema.ts";
 import type { Protocol, Rpc } from "./rpc.ts";

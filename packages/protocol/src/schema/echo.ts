@@ -1,4 +1,4 @@
-/** Workload `echo` (MAELSTROM.md 10.1). */
+/** Workload `echo`. */
 import { anything } from "./json-schema.ts";
 import type { Protocol } from "./rpc.ts";
 

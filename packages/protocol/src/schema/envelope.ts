@@ -1,4 +1,4 @@
-/** The envelope of every message, as Maelstrom accepts it from a node (MAELSTROM.md 4.1). */
+/** The envelope of every message, as Maelstrom accepts it from a node. */
 import { integer, type JsonSchema, string } from "./json-schema.ts";
 
 /**

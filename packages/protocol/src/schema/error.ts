@@ -1,4 +1,4 @@
-/** The error reply (MAELSTROM.md 7.3). */
+/** The error reply. */
 import { integer, type JsonSchema, literal, string } from "./json-schema.ts";
 
 /**

@@ -1,4 +1,4 @@
-/** Workload `g-set`: a grow-only set (MAELSTROM.md 10.4). */
+/** Workload `g-set`: a grow-only set. */
 import { anything, listOrNull } from "./json-schema.ts";
 import type { Protocol } from "./rpc.ts";
 

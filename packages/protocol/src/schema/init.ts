@@ -1,4 +1,4 @@
-/** The `init` message, which gives a node its ID at the start of a run (MAELSTROM.md 2). */
+/** The `init` message, which gives a node its ID at the start of a run. */
 import { list, string } from "./json-schema.ts";
 import type { Protocol } from "./rpc.ts";
 

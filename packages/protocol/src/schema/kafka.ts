@@ -1,4 +1,4 @@
-/** Workload `kafka`: append-only logs by key (MAELSTROM.md 10.7). */
+/** Workload `kafka`: append-only logs by key. */
 import { anything, integer, list, listOrNull, map, string, tuple } from "./json-schema.ts";
 import type { Protocol } from "./rpc.ts";
 

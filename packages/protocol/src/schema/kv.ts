@@ -1,6 +1,6 @@
 /**
- * Key-value stores: the services `lin-kv`, `seq-kv` and `lww-kv` (MAELSTROM.md 11.1), and the workload
- * `lin-kv` (10.6), in which the nodes implement such a store. Only `cas` differs between the two.
+ * Key-value stores: the services `lin-kv`, `seq-kv` and `lww-kv`, and the workload `lin-kv`, in which the
+ * nodes implement such a store. Only `cas` differs between the two.
  *
  * Maelstrom's services silently treat a missing key or value as null. These schemas require both, because
  * an omission is almost certainly a bug.

@@ -1,4 +1,4 @@
-/** Service `lin-tso`: a timestamp oracle (MAELSTROM.md 11.2). */
+/** Service `lin-tso`: a timestamp oracle. */
 import { integer } from "./json-schema.ts";
 import type { Protocol } from "./rpc.ts";
 

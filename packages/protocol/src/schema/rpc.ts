@@ -2,7 +2,7 @@
  * Describes an RPC as data, and derives the schemas of its request and reply.
  *
  * Requests may have additional keys. Replies may not: Maelstrom silently discards a reply with an unknown
- * key (MAELSTROM.md 7.2), which makes the node look slow rather than wrong.
+ * key, which makes the node look slow rather than wrong.
  */
 import type { Json } from "../message.ts";
 import { integer, type JsonSchema, literal } from "./json-schema.ts";
@@ -23,8 +23,7 @@ export interface Rpc {
   /** Fields of the reply other than `type`, `msg_id` and `in_reply_to`. */
   readonly reply: Fields;
   /**
-   * Allows extra fields in the reply. Set only for `init`, where Maelstrom checks just the reply's type
-   * (MAELSTROM.md 2).
+   * Allows extra fields in the reply. Set only for `init`, where Maelstrom checks just the reply's type.
    */
   readonly replyIsOpen?: true;
   /** The errors that have a specific meaning for this request, each with an example of its text. */

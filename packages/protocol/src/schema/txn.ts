@@ -1,6 +1,5 @@
 /**
- * Workloads `txn-list-append` and `txn-rw-register`: transactions of micro-operations (MAELSTROM.md
- * 10.8).
+ * Workloads `txn-list-append` and `txn-rw-register`: transactions of micro-operations.
  *
  * A micro-operation is `[function, key, value]`. The request's reads carry null; the reply repeats all
  * micro-operations in the same order, with the values that were read.

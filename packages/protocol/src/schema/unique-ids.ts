@@ -1,4 +1,4 @@
-/** Workload `unique-ids` (MAELSTROM.md 10.2). */
+/** Workload `unique-ids`. */
 import { anything } from "./json-schema.ts";
 import type { Protocol } from "./rpc.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Builds the topologies of Maelstrom's `--topology` option (MAELSTROM.md 10.3), for simulators and for
- * nodes that prefer another topology to the one they were sent.
+ * Builds the topologies of Maelstrom's `--topology` option, for simulators and for nodes that prefer another
+ * topology to the one they were sent.
  *
  * Neighbours are in exactly Maelstrom's order, which matters when a run is compared message by message.
  */

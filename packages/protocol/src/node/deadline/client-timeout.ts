@@ -2,11 +2,11 @@
  * The timeouts of Maelstrom's clients.
  *
  * Maelstrom removes a client that has timed out. If a node then replies to that client, Maelstrom permanently
- * stops reading the node's output (MAELSTROM.md 4.2). Sending a late reply would therefore lose all later
- * replies. Dropping it costs nothing.
+ * stops reading the node's output. Sending a late reply would therefore lose all later replies. Dropping it
+ * costs nothing.
  */
 
-/** How long a client waits for a reply (MAELSTROM.md 7.1). */
+/** How long a client waits for a reply. */
 export const CLIENT_TIMEOUT_MS = 5_000;
 
 /** How long Maelstrom waits for `init_ok`. */
@@ -22,7 +22,7 @@ export function hasClientTimedOut(sender: string, requestType: unknown, ageMs: n
   return ageMs > timeoutMs - SAFETY_MARGIN_MS;
 }
 
-/** Maelstrom's network also recognises clients by their first letter (MAELSTROM.md 5). */
+/** Maelstrom's network also recognises clients by their first letter. */
 export function isClient(address: string): boolean {
   return address.startsWith("c");
 }

@@ -2,9 +2,8 @@
  * Bounds how long a client's request may have waited before it reached the node.
  *
  * Maelstrom delivers a node's messages from one thread, which sleeps through the latency of the message at
- * the head of the queue (MAELSTROM.md 5). A request that is sent meanwhile waits, while its client's
- * timeout is already running. This is head-of-line blocking, and at a latency of 1 s it takes up to 1 s of
- * the client's 5.
+ * the head of the queue. A request that is sent meanwhile waits, while its client's timeout is already
+ * running. This is head-of-line blocking, and at a latency of 1 s it takes up to 1 s of the client's 5.
  *
  * A request that has waited arrives right behind the message that blocked it. The blocking began no earlier
  * than the previous arrival, and lasted no longer than the network's latency.
