@@ -24,7 +24,7 @@ inputs:
   sha256:
     description: SHA-256 of that version's archive, if glomers does not know it.
     default: ""
-  workbench:
+  cli:
     description: Path to the bin.js of a glomers CLI that is already built. By default, the action builds the CLI from its own commit.
     default: ""
   java-version:
@@ -60,7 +60,7 @@ runs:
         INPUT_ROWS: ${{ inputs.rows }}
         INPUT_VERSION: ${{ inputs.version }}
         INPUT_SHA256: ${{ inputs.sha256 }}
-        INPUT_WORKBENCH: ${{ inputs.workbench }}
+        INPUT_CLI: ${{ inputs.cli }}
         INPUT_DIRECTORY: ${{ inputs.working-directory }}
       run: bash "$GITHUB_ACTION_PATH/maelstrom.sh" prepare
     - name: Install Java

@@ -60,16 +60,18 @@ check_inputs() {
 }
 
 check_node() {
-  local major
-  major=$(node -p 'process.versions.node.split(".")[0]' 2>/dev/null) || fail "node is missing: use actions/setup-node before"
-  ((major >= 26)) || fail "Node $major is too old for glomers: use actions/setup-node with 26 or newer before"
+  local found oldest
+  found=$(node -p process.versions.node 2>/dev/null) || fail "node is missing: use actions/setup-node before"
+  oldest=$(read_quoted_value '"node' "$repository/package.json" | tr -d '>=')
+  printf '%s\n' "$oldest" "$found" | sort -C -t . -k 1,1n -k 2,2n ||
+    fail "Node $found is too old for glomers: use actions/setup-node with $oldest or newer before"
 }
 
 # Prints the path of the CLI's bin.js.
 find_cli() {
-  if [[ -n $INPUT_WORKBENCH ]]; then
-    [[ -f $INPUT_WORKBENCH ]] || fail "workbench $INPUT_WORKBENCH is not there: build it first"
-    (cd "$(dirname "$INPUT_WORKBENCH")" && printf '%s/%s' "$PWD" "$(basename "$INPUT_WORKBENCH")")
+  if [[ -n $INPUT_CLI ]]; then
+    [[ -f $INPUT_CLI ]] || fail "cli $INPUT_CLI is not there: build it first"
+    (cd "$(dirname "$INPUT_CLI")" && printf '%s/%s' "$PWD" "$(basename "$INPUT_CLI")")
     return
   fi
   bash "$repository/.github/actions/build-cli.sh"

@@ -14,7 +14,9 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
+import { CHECKER_CORPUS } from "@gossip-glomers/checkers/testing";
+import { root } from "@gossip-glomers/site/documents";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
 import { runProgram } from "./run-program.ts";
@@ -32,7 +34,7 @@ interface Action {
   readonly runs: { readonly steps: readonly Step[] };
 }
 
-const actionFolder = resolve(import.meta.dirname, "../../../.github/actions/maelstrom");
+const actionFolder = join(root, ".github/actions/maelstrom");
 const action: Action = parse(readFileSync(join(actionFolder, "action.yml"), "utf8"));
 const readme = readFileSync(join(actionFolder, "README.md"), "utf8");
 let folder = "";
@@ -110,7 +112,7 @@ test("every input reaches the CLI, and every output comes from a step", async ()
       args: "--rate 5 -- --slow",
       version: "0.2.2",
       sha256,
-      workbench: standIn,
+      cli: standIn,
       "working-directory": "nodes",
     },
     {},
@@ -127,7 +129,7 @@ test("every input reaches the CLI, and every output comes from a step", async ()
 
 test("rows run on the runner's own Maelstrom, and a verdict other than valid fails the action", async () => {
   const runnerEnv = { GLOMERS_MAELSTROM: "/opt/maelstrom", STAND_IN_CODE: "2" };
-  const { code, outputs } = await runAction({ rows: "5b 5c", workbench: standIn }, runnerEnv);
+  const { code, outputs } = await runAction({ rows: "5b 5c", cli: standIn }, runnerEnv);
   expect({ code, outputs }).toEqual({
     code: 2,
     outputs: { verdict: "unknown", store: join(folder, "store") },
@@ -146,6 +148,31 @@ test("rows run on the runner's own Maelstrom, and a verdict other than valid fai
     ],
   ]);
 });
+
+test.each([
+  { run: "012", verdict: "valid", code: 0 },
+  { run: "015", verdict: "invalid", code: 1 },
+])(
+  "with the built CLI, a $verdict run of Maelstrom leaves a store and a summary",
+  async ({ run, verdict, code }) => {
+    const inputs = {
+      bin: join(root, "packages/echo/dist/bin.js"),
+      workload: "echo",
+      args: "--node-count 2 --time-limit 1",
+    };
+    const result = await runAction(inputs, {
+      // As on GitHub, where programs print colours even without a terminal.
+      CI: "true",
+      GLOMERS_MAELSTROM: join(root, "tooling/tester/cli/test/fixtures/stand-in-maelstrom.mjs"),
+      STAND_IN_REPLAY: join(CHECKER_CORPUS, "echo", run),
+    });
+    expect(result).toEqual({ code, outputs: { verdict, store: join(folder, "store") } });
+    expect(join(folder, "store/latest/results.edn")).toSatisfy(existsSync);
+    const summary = readFileSync(join(folder, "summary"), "utf8");
+    expect(summary).toContain(`**${verdict}**`);
+    expect(summary).not.toContain("\u001b");
+  },
+);
 
 test.each(["inputs", "outputs"] as const)("the README lists exactly the action's %s", (kind) => {
   const section = readme.split(/^## /m).find((text) => text.toLowerCase().startsWith(kind)) ?? "";

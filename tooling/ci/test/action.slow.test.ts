@@ -46,7 +46,7 @@ function runStep(name: string, env: NodeJS.ProcessEnv): Promise<ProgramResult> {
       HOME: folder,
       ...emptyInputs,
       INPUT_SHA256: "",
-      INPUT_WORKBENCH: standIn,
+      INPUT_CLI: standIn,
       INPUT_DIRECTORY: ".",
       GITHUB_OUTPUT: join(folder, "output"),
       GITHUB_STEP_SUMMARY: join(folder, "summary"),
@@ -130,7 +130,7 @@ test("an installation that the environment names is neither cached nor installed
 });
 
 test("by default, the action uses the CLI of its own checkout", async () => {
-  await runStep("prepare", { INPUT_ROWS: "1", INPUT_WORKBENCH: "" });
+  await runStep("prepare", { INPUT_ROWS: "1", INPUT_CLI: "" });
   expect(readOutputs().cli).toBe(join(root, "tooling/tester/cli/dist/bin.js"));
 });
 
@@ -164,7 +164,7 @@ test.each([
     { INPUT_ROWS: "1", INPUT_VERSION: "1", INPUT_SHA256: "x" },
     "64 hexadecimal digits",
   ],
-  ["a CLI that is not built", { INPUT_ROWS: "1", INPUT_WORKBENCH: "gone/bin.js" }, "build it first"],
+  ["a CLI that is not built", { INPUT_ROWS: "1", INPUT_CLI: "gone/bin.js" }, "build it first"],
 ])("%s is rejected with advice", async (_, env, message) => {
   const result = await runStep("prepare", env);
   expect(result.code).toBe(1);
@@ -209,6 +209,20 @@ test("Windows is refused before anything is installed", async () => {
   });
   expect(result).toMatchObject({ code: 1 });
   expect(result.output).toContain("use a runner with Linux or macOS");
+});
+
+test.each([
+  ["22.23.0", 1],
+  ["26.2.0", 1],
+  ["26.100.0", 0],
+])("on Node %s, prepare exits with %i", async (version, code) => {
+  writeStub("node", `echo ${version}`);
+  const result = await runStep("prepare", {
+    INPUT_ROWS: "1",
+    PATH: `${join(folder, "bin")}:${process.env.PATH}`,
+  });
+  expect(result.output.includes(`Node ${version} is too old`)).toBe(code === 1);
+  expect(result.code).toBe(code);
 });
 
 test("rows run as challenges, and their table is the summary", async () => {

@@ -4,7 +4,6 @@ import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writ
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { documents, root } from "@gossip-glomers/site/documents";
-import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 
@@ -21,8 +20,7 @@ const NODE = `require("node:readline").createInterface({ input: process.stdin })
 /** Creates a fake copy of this repository. It links to the current build, so no step needs the network. */
 function createOrigin(folder: string): void {
   cpSync(join(root, ".github/actions"), join(folder, ".github/actions"), { recursive: true });
-  // The script must replace this file, which stands for the build of an older commit.
-  writeFiles(folder, { "tooling/workbench/dist/bin.js": "process.exit(99);" });
+  mkdirSync(join(folder, "tooling"));
   symlinkSync(join(root, "tooling/tester"), join(folder, "tooling/tester"));
   const script = "git init && git add . && git -c user.name=a -c user.email=a@example.com commit -m origin";
   expect(spawnSync("sh", ["-c", script], { cwd: folder, env: { PATH: process.env.PATH } }).status).toBe(0);
