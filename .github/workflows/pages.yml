@@ -27,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/toolchains
       - run: pnpm install --frozen-lockfile
-      - run: pnpm run check:site
+      - run: pnpm turbo run site
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: tooling/site/dist

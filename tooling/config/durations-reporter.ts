@@ -1,5 +1,5 @@
 /**
- * Records how long each slow or nightly test file takes. `.ci/test-all` prints the longest-running files in
+ * Records how long each slow or nightly test file takes. `test:all` prints the longest-running files in
  * the slow tier.
  */
 import { mkdirSync, writeFileSync } from "node:fs";

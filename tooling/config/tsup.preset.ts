@@ -7,7 +7,7 @@
 import { chmod } from "node:fs/promises";
 import type { Options } from "tsup";
 import { licenceNotices } from "./licence-notices.ts";
-import { renderNodeCheck, SYNTAX_TARGET } from "./node-check.ts";
+import { renderNodeCheck } from "./node-check.ts";
 
 const common: Options = {
   format: "esm",
@@ -50,6 +50,6 @@ export function challenge(): Options[] {
   // Both builds write to one folder concurrently, so neither may clean away the other's output.
   return [
     { ...library({ index: "src/index.ts" }), clean: ["!bin.js"] },
-    { ...bin({ bin: "src/bin.ts" }), target: SYNTAX_TARGET, banner, clean: false, plugins: [makeExecutable] },
+    { ...bin({ bin: "src/bin.ts" }), banner, clean: false, plugins: [makeExecutable] },
   ];
 }

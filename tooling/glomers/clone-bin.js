@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
  * The command that `npm install --global .` links. npm silently skips a bin whose file is missing, as the build's is in
- * a new clone. Like that bin, this file has only syntax that Node 12 knows.
+ * a new clone.
  */
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";

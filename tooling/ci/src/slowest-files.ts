@@ -1,4 +1,4 @@
-/** Prints the duration of every slow test file in its latest run, with a total for each package. */
+/** Reports which slow test files took longest in their latest run. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { FileDuration } from "@gossip-glomers/config/durations";
@@ -8,6 +8,8 @@ const root = resolve(import.meta.dirname, "../../..");
 
 /** A package that splits its slow tests across tasks also has files named `slow-durations.TASK.json`. */
 const DURATIONS_FILE = /^slow-durations(?:\.(.+))?\.json$/;
+
+const LISTED_FILE_COUNT = 20;
 
 function readDurations(packageFolder: string): FileDuration[] {
   const folder = join(packageFolder, ".turbo");
@@ -21,20 +23,13 @@ function readDurations(packageFolder: string): FileDuration[] {
   });
 }
 
-function printRow(durationMs: number, label: string): void {
-  process.stdout.write(`${(durationMs / 1000).toFixed(1).padStart(7)} s  ${label}\n`);
-}
-
-const packages = getPackagesSync(root).packages.map(({ dir, relativeDir }) => {
-  const files = readDurations(dir).sort((a, b) => b.durationMs - a.durationMs);
-  const totalMs = files.reduce((sum, { durationMs }) => sum + durationMs, 0);
-  return { relativeDir, files, totalMs };
-});
-packages.sort((a, b) => b.totalMs - a.totalMs);
-
-process.stdout.write("Durations of the slow tests, which shared the processors:\n");
-for (const { relativeDir, files, totalMs } of packages) {
-  if (files.length === 0) continue;
-  printRow(totalMs, relativeDir);
-  for (const { file, durationMs } of files) printRow(durationMs, `  ${file}`);
+export function printSlowestFiles(): void {
+  const files = getPackagesSync(root).packages.flatMap(({ dir, relativeDir }) =>
+    readDurations(dir).map(({ file, durationMs }) => ({ path: `${relativeDir}/${file}`, durationMs })),
+  );
+  files.sort((a, b) => b.durationMs - a.durationMs);
+  process.stdout.write("The slowest test files, which shared the processors:\n");
+  for (const { path, durationMs } of files.slice(0, LISTED_FILE_COUNT)) {
+    process.stdout.write(`${(durationMs / 1000).toFixed(1).padStart(7)} s  ${path}\n`);
+  }
 }

@@ -2,4 +2,4 @@
 import { REAL_TIME_TASK } from "./page-tasks.ts";
 import { createReadersProject, testPages } from "./run-pages.ts";
 
-testPages([REAL_TIME_TASK], createReadersProject());
+testPages(REAL_TIME_TASK, createReadersProject());

@@ -4,11 +4,13 @@ import { join } from "node:path";
 import { listPackages } from "@gossip-glomers/release/published";
 import { documents, root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { listPages, pages, REAL_TIME_TASK, VIRTUAL_TIME_TASKS } from "./page-tasks.ts";
+import { listPages, MANUAL_TASK, pages, REAL_TIME_TASK, WRITE_UPS_TASK } from "./page-tasks.ts";
 import { REGISTRY_COMMAND } from "./samples.ts";
 
 test.each(pages)("exactly one task runs the commands in $path", (page) => {
-  const tasks = [...VIRTUAL_TIME_TASKS, REAL_TIME_TASK].filter((task) => listPages(task).includes(page));
+  const tasks = [MANUAL_TASK, WRITE_UPS_TASK, REAL_TIME_TASK].filter((task) =>
+    listPages(task).includes(page),
+  );
   expect(tasks, "List the page in the inputs of one task in tooling/ci/turbo.json").toHaveLength(1);
 });
 

@@ -26,11 +26,12 @@ test.each(workspaces)("each built export of $folder names its source first", ({ 
 });
 
 test.each(workspaces.filter((workspace) => !workspace.private))(
-  "$folder publishes all its exports, without their sources",
+  "$folder publishes all its public exports, without their sources",
   ({ exports = {}, publishConfig }) => {
-    // An export that names only a source file is for the tests of other packages.
+    // An export that names only a source file is for the tests of other packages, and `internal` for the tester.
     const built = Object.entries(exports).filter(
-      ([, target]) => typeof target !== "string" || !target.endsWith(".ts"),
+      ([path, target]) =>
+        !path.startsWith("./internal") && (typeof target !== "string" || !target.endsWith(".ts")),
     );
     const withoutSources = JSON.stringify(Object.fromEntries(built), (key, value) =>
       key === SOURCE_CONDITION ? undefined : value,

@@ -16,7 +16,7 @@ let env: NodeJS.ProcessEnv = {};
 beforeEach(async () => {
   // The PATH has a global pnpm, but none of this checkout's tools, which would hide a missing one.
   const bin = createProject({});
-  symlinkSync(join(root, "node_modules/pnpm/pnpm"), join(bin, "pnpm"));
+  symlinkSync(execFileSync("sh", ["-c", "command -v pnpm"], { encoding: "utf8" }).trim(), join(bin, "pnpm"));
   const folders = (process.env.PATH ?? "").split(delimiter).filter((path) => !path.includes("node_modules"));
   env = consumerEnv({ ...process.env, PATH: folders.join(delimiter) }, join(bin, "node"));
   cwd = createProject({});
@@ -47,7 +47,7 @@ test.each([
 ])("a pruned solution builds %s", async (_, prune) => {
   // Delete the outer install, so that the pruned copy cannot use it.
   const build = `${prune}; rm -rf "${cwd}/node_modules"; pnpm build; packages/kafka/dist/bin.js --help; ls tooling`;
-  expect(await type(build)).toMatch(/glomers-kafka.*\nconfig\nfault-scenarios\n$/s);
+  expect(await type(build)).toMatch(/glomers-kafka.*\nconfig\nfault-scenarios\nrelease\n$/s);
 });
 
 test.each([

@@ -15,7 +15,6 @@ const SOLUTION = "packages/pn-counter";
 const CLI = "tooling/glomers/dist/bin.js";
 
 const ROOT_FILES = [
-  ".ci",
   ".gitignore",
   "biome.json",
   "glomers",

@@ -23,9 +23,8 @@ export const pages: readonly Page[] = documents
   .map((document) => ({ ...document, steps: parseSteps(document.text) }))
   .filter(({ steps }) => steps.length > 0);
 
-export const VIRTUAL_TIME_TASKS: readonly string[] = Object.keys(tasks).filter((name) =>
-  name.startsWith("test:pages-"),
-);
+export const MANUAL_TASK = "test:pages-manual";
+export const WRITE_UPS_TASK = "test:pages-write-ups";
 
 /** Its pages start processes on the real clock: with `--bin`, or to confirm a crash. */
 export const REAL_TIME_TASK = "test:real";

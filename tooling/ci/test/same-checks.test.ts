@@ -20,19 +20,11 @@ function collectRunScripts(value: unknown): readonly string[] {
   );
 }
 
-test.each(
-  [...localScript.matchAll(/\bbash (\.ci\/\w+)|\.ci\/pnpm (?:run |exec turbo run \/\/#)?([\w:]+)/g)].map(
-    ([, script, name]) => [script ?? name],
-  ),
-)("the workflow CI runs %s, too", (command) => expect(workflowScripts).toContain(command));
-
-test.each(["test", "test:all"])(
-  "the README names %s, and both the workflow CI and .ci/run run it",
+test.each(["lint:all", "check:all", "test", "test:all"])(
+  "both the workflow CI and .ci/run run %s",
   (script) => {
-    const runBy = (pnpm: string): RegExp => new RegExp(`^${pnpm} ${script}(\\s|$)`, "m");
-    expect(readFileSync(join(root, "README.md"), "utf8")).toMatch(runBy("npx -y pnpm@12"));
-    expect(workflowScripts).toMatch(runBy("pnpm"));
-    expect(localScript).toMatch(runBy(".ci/pnpm"));
+    expect(workflowScripts).toMatch(new RegExp(`^pnpm ${script}$`, "m"));
+    expect(localScript).toMatch(new RegExp(`\\.ci/pnpm ${script}$`, "m"));
   },
 );
 

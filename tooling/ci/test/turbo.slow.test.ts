@@ -19,7 +19,7 @@ interface Task {
   readonly dependencies: readonly string[];
 }
 
-const TASK_NAMES = "build manuals typecheck test test:slow test:docs test:real maelstrom".split(" ");
+const TASK_NAMES = ["test:all", "test:real", "test:write-ups", "maelstrom"];
 
 const tracked = execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8" })
   .split("\0")
@@ -50,7 +50,10 @@ function listReruns(file: string): string[] {
   for (const { taskId } of reruns) {
     for (const task of tasks) if (task.dependencies.includes(taskId)) reruns.add(task);
   }
-  const runnable = [...reruns].filter(({ command }) => command !== "<NONEXISTENT>");
+  // The linter reads every source file.
+  const runnable = [...reruns].filter(
+    ({ taskId, command }) => command !== "<NONEXISTENT>" && taskId !== "//#lint",
+  );
   return runnable.map(({ taskId }) => taskId.replace("@gossip-glomers/", "")).sort();
 }
 
@@ -63,7 +66,8 @@ test.each([
   ["packages/protocol/docs/messages.md", "cli#manuals"],
   ["packages/kv-client/README.md", "glomers#manuals"],
   ["packages/kafka/src/parts/5a.ts", "playground#build"],
-  ["packages/g-counter/attempts/compare-and-set.ts", "ci#test:pages-short"],
+  ["packages/g-counter/attempts/compare-and-set.ts", "ci#test:pages-write-ups"],
+  ["packages/kafka/src/parts/5a.ts", "ci#test:write-ups"],
   ["tooling/tester/languages/templates/files/library/guide.md", "cli#build"],
   ["tooling/tester/languages/templates/files/library/guide.md", "playground#build"],
   ["tooling/tester/playground/starters/1.ts", "glomers#build"],
@@ -111,7 +115,7 @@ test.each([
 test.each([
   ["docs/internals/releasing.md", []],
   ["docs/guides/debug.md", ["ci#test:real"]],
-  ["packages/kafka/README.md", ["ci#test:pages-kafka"]],
+  ["packages/kafka/README.md", ["ci#test:pages-write-ups", "ci#test:write-ups"]],
 ])("editing %s reruns only the checks of all pages, and %j", (page, ownTasks) => {
   expect(filterReruns(page, /^(?!kafka#test)/)).toEqual(["ci#test", "ci#test:docs", ...ownTasks]);
 });

@@ -1,5 +1,5 @@
 /**
- * `commands-in-documents.slow.test.ts` tests each part's solution by running the commands in its write-up.
+ * `commands-in-documents.nightly.test.ts` tests each part's solution by running the commands in its write-up.
  * This file checks that the write-ups cover every part. That is cheaper than running the parts again.
  */
 import { readFileSync } from "node:fs";

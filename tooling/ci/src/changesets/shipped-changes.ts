@@ -4,29 +4,34 @@ import { runGit, tryGit } from "./git.ts";
 
 type Manifest = Package["packageJson"];
 
-/** Git pathspecs within a package's folder, for the files that no build reads. */
-const UNBUILT_FILES = [
-  "*.md",
-  "docs/**",
-  "test/**",
-  "bench/**",
-  "vitest.config.ts",
-  "**/*.test.*",
-  "**/*.bench.*",
-  "**/*.fixture.*",
+/** Match the paths within a package's folder that no build reads. */
+const UNBUILT_FILES: readonly RegExp[] = [
+  /^[^/]*\.md$/,
+  /^(docs|test|bench)\//,
+  /^vitest\.config\.ts$/,
+  /\.(test|bench|fixture)\.[^/]*$/,
 ];
 
-export function hasChangedSince(
-  root: string,
-  { relativeDir, packageJson }: Package,
-  commit: string,
-): boolean {
-  const excluded = [...UNBUILT_FILES, "package.json"].map((glob) => `:(exclude,glob)${relativeDir}/${glob}`);
-  if (runGit(root, ["diff", "--name-only", commit, "--", relativeDir, ...excluded]) !== "") return true;
-  const oldManifest = tryGit(root, ["show", `${commit}:${relativeDir}/package.json`]);
-  if (oldManifest === null) return true;
-  // The manifests are compared as text, because the order of conditions in `exports` matters.
-  return serializeShippedFields(JSON.parse(oldManifest)) !== serializeShippedFields(packageJson);
+/** Returns a function that tells whether a package has changed since a commit. It asks git once per commit. */
+export function createChangeDetector(root: string): (candidate: Package, commit: string) => boolean {
+  const pathsByCommit = new Map<string, readonly string[]>();
+  const listChangedPaths = (commit: string): readonly string[] =>
+    runGit(root, ["diff", "--name-only", "--no-renames", "--relative", "-z", commit]).split("\0");
+
+  return ({ relativeDir, packageJson }, commit) => {
+    const changedFiles = pathsByCommit
+      .getOrInsertComputed(commit, listChangedPaths)
+      .filter((path) => path.startsWith(`${relativeDir}/`))
+      .map((path) => path.slice(relativeDir.length + 1))
+      .filter((file) => !UNBUILT_FILES.some((pattern) => pattern.test(file)));
+    if (changedFiles.length === 0) return false;
+    if (changedFiles.some((file) => file !== "package.json")) return true;
+
+    const oldManifest = tryGit(root, ["show", `${commit}:${relativeDir}/package.json`]);
+    if (oldManifest === null) return true;
+    // The manifests are compared as text, because the order of conditions in `exports` matters.
+    return serializeShippedFields(JSON.parse(oldManifest)) !== serializeShippedFields(packageJson);
+  };
 }
 
 /**

@@ -15,17 +15,10 @@ export interface PackageManager {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/**
- * A closed port that serves as the registry for our npm scope. Our packages must never come from a real
- * registry, because it has at best an older version. Overrides point the dependencies between our packages at
- * the given sources.
- */
-const UNREACHABLE_REGISTRY = "http://127.0.0.1:9/";
-export const NPMRC: string = `@gossip-glomers:registry=${UNREACHABLE_REGISTRY}\n`;
-
+// Overrides point the dependencies between our packages at the given sources.
 export const NPM: PackageManager = {
   name: "npm",
-  files: (sources) => ({ ".npmrc": NPMRC, "package.json": manifestJson(sources, { overrides: sources }) }),
+  files: (sources) => ({ "package.json": manifestJson(sources, { overrides: sources }) }),
   install: ["install", "--no-audit", "--no-fund", "--loglevel=error", "--allow-git=root"],
   env: {},
 };
@@ -33,7 +26,6 @@ export const NPM: PackageManager = {
 export const PNPM: PackageManager = {
   name: "pnpm",
   files: (sources) => ({
-    ".npmrc": NPMRC,
     "package.json": manifestJson(sources, {}),
     "pnpm-workspace.yaml": JSON.stringify({
       packages: ["."],

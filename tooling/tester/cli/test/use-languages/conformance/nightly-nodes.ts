@@ -1,6 +1,6 @@
 import { delimiter } from "node:path";
 
-/** The executables that the nightly tests compare with, oldest first. `.ci/nightly` names Node 26.0.0 and the newest. */
+/** The executables that the nightly tests compare with, oldest first. `.ci/nightly` names the oldest supported Node and its own. */
 export const NIGHTLY_NODES: readonly string[] = (process.env.GLOMERS_TEST_NODES || process.execPath).split(
   delimiter,
 );

@@ -1,0 +1,4 @@
+/** The `postpack` script of every published package: restores the files that `prepack` has changed. */
+import { undoEdits } from "../packing/temporary-edits.ts";
+
+undoEdits(".");
