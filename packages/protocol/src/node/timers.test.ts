@@ -1,6 +1,6 @@
 import { anySeed } from "@gossip-glomers/fault-scenarios";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { message } from "../definition.ts";
 import { probe } from "../testing/probe.ts";
 
@@ -164,3 +164,48 @@ test.each(["after", "every"] as const)(
     expect(logged[0]?.line).toContain("not the result of `task()`");
   },
 );
+
+test("cancel works as a callback, without its timer", async () => {
+  const { node, world } = await probe(() => {});
+  let runs = 0;
+  const { cancel } = node.every(10, () => void runs++);
+  node.after(25, cancel);
+  await world.advance(100);
+  expect(runs).toBe(2);
+});
+
+test("withTimeout settles like work that ends in time, and then creates no error", async () => {
+  const { node, world } = await probe(() => {});
+  const createError = vi.fn(() => new Error("late"));
+  const failure = new Error("failed");
+  const results = Promise.allSettled([
+    node.withTimeout(20, Promise.resolve(7), createError),
+    node.withTimeout(20, Promise.reject(failure), createError),
+  ]);
+  await world.advance(100);
+  expect(await results).toMatchObject([{ value: 7 }, { reason: failure }]);
+  expect(createError).not.toHaveBeenCalled();
+});
+
+test("withTimeout rejects slow work with an indefinite error, or with the given one", async () => {
+  const { node, world, logged } = await probe(() => {});
+  const failLate = node.sleep(30).then(() => Promise.reject(new Error("ignored")));
+  const results = Promise.allSettled([
+    node.withTimeout(20, failLate),
+    node.withTimeout(20, node.sleep(30), () => new Error("late")),
+  ]);
+  await world.advance(100);
+  expect(await results).toMatchObject([
+    { reason: { code: 0, definite: false } },
+    { reason: { message: "late" } },
+  ]);
+  expect(logged).toEqual([]);
+});
+
+test.each([
+  ["a function", [20, async () => {}]],
+  ["swapped arguments", [Promise.resolve(), 20]],
+])("withTimeout shows the right call if it gets %s", async (_, args) => {
+  const { node } = await probe(() => {});
+  await expect(Reflect.apply(node.withTimeout, node, args)).rejects.toThrow("withTimeout(500, work())");
+});

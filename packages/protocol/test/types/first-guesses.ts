@@ -64,6 +64,7 @@ export function ignoreResults(node: Node, createKey: () => Promise<boolean>): vo
   node.onInit(() => createKey());
   node.onInit(() => node.every(100, () => node.rpc("n0", broadcast.read, {})));
   node.after(100, () => createKey());
+  node.on(broadcast.topology, () => node.every(200, createKey));
 }
 
 runServer(server);
