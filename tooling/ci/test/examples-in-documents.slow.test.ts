@@ -48,6 +48,7 @@ import type { TxnAppend, TxnReadList, TxnReadRegister, TxnWrite } from "@gossip-
 import { forwardError, isRpcError, type Json, kv, message, narrowKeys, narrowValues, Node, RpcError } from "@gossip-glomers/protocol";
 import { runNode, runServer } from "@gossip-glomers/protocol/stdio";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
+import { assertInvariant } from "@gossip-glomers/protocol/toolkit";
 import { expect } from "vitest";
 import { z } from "zod";
 declare const node: Node;

@@ -9,6 +9,7 @@
  * majority, because a power loss could erase an unsynced entry.
  */
 import { isRpcError, type Node } from "@gossip-glomers/protocol";
+import { assertInvariant } from "@gossip-glomers/protocol/toolkit";
 import { type AppendReply, type AppendRequest, appendEntries, type Command } from "./messages.ts";
 import { countMajority, type Leadership, type Progress, type State } from "./state.ts";
 
@@ -57,6 +58,9 @@ async function replicate(
   peer: string,
   progress: Progress,
 ): Promise<void> {
+  const { matchIndex, nextIndex } = progress;
+  assertInvariant(node, matchIndex < nextIndex, "a follower is sent only what it has not confirmed");
+  assertInvariant(node, nextIndex <= state.lastIndex + 1, "a request leaves no gap after the leader's log");
   const request = buildRequest(state, progress);
   const reply = await sendRequest(node, peer, request);
   if (reply === null) return;

@@ -14,6 +14,7 @@
  * - The election timeout is fixed at 300 to 600 ms. If a round trip takes about that long, elections keep failing.
  */
 import type { Node, Timer } from "@gossip-glomers/protocol";
+import { assertInvariant } from "@gossip-glomers/protocol/toolkit";
 import { campaign, handleRequestVote } from "./election.ts";
 import { commitIfOnMajority, handleAppendEntries } from "./follower.ts";
 import { addToBatch } from "./leader.ts";
@@ -75,6 +76,7 @@ export function startRaft(node: Node, storage: Storage, apply: (command: Command
 
   node.on(appendEntries, (request, { src }) => {
     const reply = handleAppendEntries(state, request, src);
+    assertInvariant(node, state.commitIndex <= state.lastIndex, "the log reaches the commit index");
     if (reply.success) commitIfOnMajority(state, request, node.nodeIds);
     // The current leader is alive, whether or not the logs match.
     if (request.term === state.currentTerm) resetElectionTimer();

@@ -53,13 +53,11 @@ export class Replica {
     return async (input, context) => {
       const command = encodeRequest({ ...input, kind }, context);
       if (!this.#raft.propose(command)) throw RpcError.temporarilyUnavailable("no leader is known");
-      // This error is not definite, because the command may still be committed.
-      const timer = this.#node.after(COMMIT_TIMEOUT_MS, () => {
-        waiting.get(command)?.({ error: RpcError.timeout("not committed in time") });
-      });
-      const outcome = await new Promise<Outcome<Output>>((resolve) => waiting.set(command, resolve));
-      timer.cancel();
-      waiting.delete(command);
+      const applied = new Promise<Outcome<Output>>((resolve) => waiting.set(command, resolve));
+      // A timeout is not definite, because the command may still be committed.
+      const outcome = await this.#node
+        .withTimeout(COMMIT_TIMEOUT_MS, applied, () => RpcError.timeout("not committed in time"))
+        .finally(() => waiting.delete(command));
       if ("error" in outcome) throw outcome.error;
       return outcome.output;
     };
