@@ -48,11 +48,8 @@ test("a changeset that names the heir is repeated only if it gives the heir a sm
   expect(listBumps(counter, { name: "cli", type: "patch" })).toEqual(["cli minor"]);
 });
 
-test("an inherited changeset names the change, and the packages that have changed", () => {
-  const changeset = createChangeset({ name: "client", type: "minor" }, { name: "counter", type: "minor" });
-  expect(listInheritedChangesets([changeset], WORKSPACE)).toMatchObject([
-    { summary: "From `client`, `counter`: Add a function." },
-  ]);
+test.each(["patch", "minor"] as const)("a %s to a solution releases no other solution or library", (type) => {
+  expect(listBumps({ name: "counter", type })).toEqual([`cli ${type}`]);
 });
 
 function listSummaries(heir: string, changesets: readonly Changeset[]): readonly string[] {
@@ -66,26 +63,20 @@ const PATCHES: readonly Changeset[] = [
   { id: "c", summary: "Fix C.", releases: [{ name: "client", type: "patch" }] },
 ];
 
-test("a solution or library gets one line for all inherited patches", () => {
+test("a package gets one line for all inherited patches", () => {
   expect(listSummaries("echo", PATCHES)).toEqual(["Update `protocol`."]);
   expect(listSummaries("client", PATCHES)).toEqual(["Update `protocol`."]);
   expect(listSummaries("counter", PATCHES)).toEqual(["Update `client`, `protocol`."]);
+  expect(listSummaries("cli", PATCHES)).toEqual(["Update `client`, `protocol`."]);
 });
 
-test("the CLI keeps the full text of inherited patches", () => {
-  expect(listSummaries("cli", PATCHES)).toEqual([
-    "From `protocol`: Fix A.",
-    "From `protocol`: Fix B.",
-    "From `client`: Fix C.",
-  ]);
-});
-
-test.each(["minor", "major"] as const)("a solution keeps the full text of an inherited %s", (type) => {
+test.each(["minor", "major"] as const)("the line for an inherited %s says where the steps are", (type) => {
   const changesets = [...PATCHES, createChangeset({ name: "protocol", type })];
-  expect(listSummaries("echo", changesets)).toEqual([
-    "From `protocol`: Add a function.",
-    "Update `protocol`.",
-  ]);
+  expect(listInheritedChangesets(changesets, WORKSPACE)).toContainEqual({
+    id: "inherited-by-counter",
+    releases: [{ name: "counter", type }],
+    summary: "Update `client`, `protocol`. For upgrade steps, see the changelog of `protocol`.",
+  });
 });
 
 test("a library patch that also names the solution gets no second line", () => {
