@@ -9,7 +9,11 @@
 // The symbol comes from the global registry, because a process may hold two copies of this package.
 const CALL_ERROR: symbol = Symbol.for("@gossip-glomers/protocol/CallError");
 
-/** The mark is not enumerable, so the error still equals an unmarked one with the same code and text. */
+/**
+ * Marks an error as the result of a call, and returns it. If it is definite and escapes a handler, the client
+ * gets error 13, unless the handler uses `forwardError`. The mark is not enumerable, so the error still equals
+ * an unmarked one with the same code and text.
+ */
 export function markCallError<E extends Error>(error: E): E {
   return Object.defineProperty(error, CALL_ERROR, { value: true });
 }

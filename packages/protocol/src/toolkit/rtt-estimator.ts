@@ -27,6 +27,7 @@ const MIN_MARGIN_IN_RTTS = 1 / 4;
 /** RFC 6298 allows a maximum timeout only if it is at least 60 seconds. */
 const DEFAULT_MAX_MS = 60_000;
 
+/** Options for the `RttEstimator` constructor. */
 export interface RttEstimatorOptions {
   /** The timeout before the first sample. */
   readonly initialMs: number;
@@ -50,7 +51,7 @@ interface Estimate {
   readonly deviationMs: number;
 }
 
-/** The timeout of one link. All requests on that link should share it. */
+/** Derives one link's timeout from its round trips (RFC 6298). All requests on that link should share it. */
 export class RttEstimator {
   readonly #options: RttEstimatorOptions;
   readonly #maxMs: number;
