@@ -26,7 +26,11 @@ export interface Child {
 }
 
 export function start(bin: string, args: readonly string[] = [], env: Record<string, string> = {}): Child {
-  const child = spawn(process.execPath, [bin, ...args], { env: { ...process.env, LOG_LEVEL: "", ...env } });
+  return startCommand(process.execPath, [bin, ...args], env);
+}
+
+export function startCommand(file: string, args: readonly string[], env: Record<string, string>): Child {
+  const child = spawn(file, args, { env: { ...process.env, LOG_LEVEL: "", ...env } });
   let stderr = "";
   child.stderr.on("data", (chunk: Buffer) => {
     stderr += chunk.toString();

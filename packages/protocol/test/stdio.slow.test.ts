@@ -208,6 +208,12 @@ describe("options", () => {
     expect(await expectHealthy(node)).toMatch(warning);
   });
 
+  test("a variable that sets an option is logged, whatever the log level", async () => {
+    const node = await startInitialised([], { FAIL_SETUP: "0", LOG_LEVEL: "error" });
+    const line = /^\S+ INFO {2}The environment variable FAIL_SETUP sets --fail-setup to false\.\n$/;
+    expect(await expectHealthy(node)).toMatch(line);
+  });
+
   test("a failed setup exits with 1 and the reason, even if it started a timer", async () => {
     const { code, stderr } = await start(bin.path, ["--fail-setup"]).ended;
     expect(code).toBe(1);

@@ -4,7 +4,8 @@ import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Journal, Journals } from "../src/journal.ts";
-import { DataDirectory } from "../src/stdio/data-directory.ts";
+import { DataDirectory } from "../src/stdio/storage/data-directory.ts";
+import type { ProgramName } from "../src/stdio/storage/journal-format.ts";
 
 const disks = new Set<VolatileDisk>();
 
@@ -29,8 +30,11 @@ export class VolatileDisk {
   readonly path = join(this.directory, "log@n0.jsonl");
   /** Makes syncs fail until the next `openJournal`. */
   isFailing = false;
+  /** The code of the error with which a sync of the directory fails. */
+  directorySyncError: string | undefined;
   syncCount = 0;
-  #journals = new Journals(new DataDirectory(this.directory));
+  readonly warnings: string[] = [];
+  #process: { readonly directory: DataDirectory; readonly journals: Journals } | undefined;
   readonly #syncedBytesByInode = new Map<number, number>();
   #syncedInodesByName = new Map<string, number>();
 
@@ -39,16 +43,24 @@ export class VolatileDisk {
     disks.add(this);
   }
 
-  /** Opens a journal as a new process would. */
-  openJournal<T>(): Journal<T> {
+  /** Ends the previous process, and opens a journal as a new process would. */
+  openJournal<T>(program: ProgramName = null): Journal<T> {
+    this.endProcess();
     this.isFailing = false;
-    this.#journals = new Journals(new DataDirectory(this.directory));
-    return this.#journals.open("n0", "log") as Journal<T>;
+    const warn = (text: string): void => void this.warnings.push(text);
+    const directory = new DataDirectory(this.directory, { program, syncs: true, warn });
+    const journals = new Journals(directory);
+    this.#process = { directory, journals };
+    return journals.open("n0", "log") as Journal<T>;
+  }
+
+  endProcess(): void {
+    this.#process?.directory.close();
   }
 
   /** Syncs the journal that was opened last. */
   sync(): void {
-    this.#journals.sync();
+    this.#process?.journals.sync();
   }
 
   /** Ignores the syncs of other disks. */
@@ -58,13 +70,17 @@ export class VolatileDisk {
     if (!isDirectory && ![...inodesByName.values()].includes(ino)) return;
     this.syncCount += 1;
     if (this.isFailing) throw new Error("EIO");
+    if (isDirectory && this.directorySyncError !== undefined) {
+      throw Object.assign(new Error(this.directorySyncError), { code: this.directorySyncError });
+    }
     if (isDirectory) this.#syncedInodesByName = inodesByName;
     else this.#syncedBytesByInode.set(ino, size);
   }
 
   /** Undoes unsynced renames, and keeps this share of each file's unsynced bytes, which may tear a line. */
   losePower(keptShare = 0): void {
-    for (const name of fs.readdirSync(this.directory)) fs.rmSync(join(this.directory, name));
+    for (const name of fs.readdirSync(this.directory))
+      fs.rmSync(join(this.directory, name), { recursive: true });
     for (const [name, inode] of this.#syncedInodesByName) {
       const path = join(this.directory, name);
       fs.linkSync(join(this.#root, String(inode)), path);
@@ -74,6 +90,7 @@ export class VolatileDisk {
   }
 
   remove(): void {
+    this.endProcess();
     disks.delete(this);
     fs.rmSync(this.#root, { recursive: true });
   }
@@ -81,10 +98,12 @@ export class VolatileDisk {
   /** Keeps a hard link to each file, so that `losePower` can restore a file that has been replaced. */
   #listInodes(): Map<string, number> {
     const inodesByName = new Map<string, number>();
-    for (const name of fs.readdirSync(this.directory)) {
-      const { ino, nlink } = fs.statSync(join(this.directory, name));
-      if (nlink === 1) fs.linkSync(join(this.directory, name), join(this.#root, String(ino)));
-      inodesByName.set(name, ino);
+    for (const entry of fs.readdirSync(this.directory, { recursive: true, withFileTypes: true })) {
+      if (!entry.isFile()) continue;
+      const path = join(entry.parentPath, entry.name);
+      const { ino, nlink } = fs.statSync(path);
+      if (nlink === 1) fs.linkSync(path, join(this.#root, String(ino)));
+      inodesByName.set(entry.name, ino);
     }
     return inodesByName;
   }

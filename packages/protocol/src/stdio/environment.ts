@@ -1,11 +1,11 @@
 /**
  * Reads options from the environment that a node inherits. Maelstrom passes on the user's whole environment,
- * in which a name such as `LOG_LEVEL` or `PROFILE` may be meant for another program. That must not stop the
- * node.
+ * in which a name such as `LOG_LEVEL` or `PROFILE` may be meant for another program. That must neither stop the
+ * node, nor change its behaviour in silence.
  */
 import type { Options, ValuesOf } from "../options.ts";
 import type { LogLevel } from "../runtime.ts";
-import { type Environment, type Flags, resolveOptions } from "./read-options.ts";
+import { type Environment, type Flags, resolveOptions, toFlagName, toVariableName } from "./read-options.ts";
 
 /** Maps each of our log levels to the closest level names in common loggers. */
 const LEVEL_SPELLINGS: readonly (readonly [LogLevel, readonly string[]])[] = [
@@ -23,16 +23,24 @@ export function normalizeLogLevel(text: string): string {
 }
 
 /**
- * Like `readOptions`, but an invalid variable causes only a warning, and its option gets the default.
+ * Like `readOptions`, but logs each variable that sets an option. An invalid variable causes only a warning, and
+ * its option gets the default.
  * @throws {UsageError} if the value of a flag is invalid.
  */
 export function readInheritedOptions<O extends Options>(
   options: O | undefined,
   flags: Flags,
   env: Environment,
-  warn: (text: string) => void,
+  log: { info?(text: string): void; warn(text: string): void },
 ): ValuesOf<O> {
-  return resolveOptions(options, flags, env, (problem, option) => {
-    warn(`${problem}; using the default, ${JSON.stringify(option.default)}.`);
+  return resolveOptions(options, flags, env, {
+    onValid(name, option, value) {
+      // A string may be a secret, and logs are stored.
+      const toValue = option.type === "string" ? "" : ` to ${JSON.stringify(value)}`;
+      log.info?.(`The environment variable ${toVariableName(name)} sets --${toFlagName(name)}${toValue}.`);
+    },
+    onInvalid(problem, option) {
+      log.warn(`${problem}; using the default, ${JSON.stringify(option.default)}.`);
+    },
   });
 }
