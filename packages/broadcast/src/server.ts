@@ -7,9 +7,16 @@
  * If the hub is unreachable, another node takes over.
  *
  * `parts/cumulative-acks.ts` shows the batching in one file, and `parts/anti-entropy.ts` the version vectors.
- * Challenge 6 needs the same algorithm, so it lives in `GossipLog`; start reading at
- * `packages/protocol/src/gossip/gossip-log.ts`. This file makes each value an entry of that log, and
- * chooses the trade-off between latency and messages.
+ * Challenge 6 needs the same algorithm, so it lives in `GossipLog`. This file makes each value an entry of that
+ * log, and chooses the trade-off between latency and messages.
+ *
+ * To follow a value to another node, read three files in `packages/protocol/src/gossip/`:
+ *
+ * 1. `gossip-log.ts` assembles the log, and lists the calls on the value's path.
+ * 2. `replicator.ts` sends the value to the hub, and from there to the other nodes.
+ * 3. `replica.ts` saves the value on each node, and passes it to `apply` below.
+ *
+ * `hub-failover.ts`, in the same folder, has the two rules by which the nodes replace an unreachable hub.
  */
 import { broadcast, type Json, type Node, type NodeSetup } from "@gossip-glomers/protocol";
 import { GossipLog, type GossipLogOptions } from "@gossip-glomers/protocol/gossip";

@@ -241,6 +241,14 @@ test("a message that lacks an overdue ack makes the hub rewind, without waiting 
   expect(node("n1").values).toEqual([2, 1]);
 });
 
+test("a message that acknowledges the latest one makes nobody rewind, however late it comes", async () => {
+  const { node, advance } = await createLogCluster(2, OPTIONS);
+  await advance(5_200);
+  node("n1").log.append(7);
+  await advance(200);
+  expect(node("n0").testNode.sent.at(-1)?.body).not.toHaveProperty("since");
+});
+
 test("a reply to a resync is acknowledged, so its entries are not sent again", async () => {
   const { node, advance, isolate, heal, recordGossip } = await createLogCluster(2, OPTIONS);
   await advance(3_600);

@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { createLogCluster, type LogCluster } from "../../test/log-cluster.ts";
 import { probe } from "../testing/index.ts";
 import { HubFailover } from "./hub-failover.ts";
-import { Link } from "./link.ts";
 import { Peer } from "./peer.ts";
 
 const OPTIONS = { intervalMs: 1_000, batchDelayMs: 100 };
@@ -11,8 +10,8 @@ const OPTIONS = { intervalMs: 1_000, batchDelayMs: 100 };
 /** Creates node n2 of four, which has just sent its hub n0 the entries up to timestamp 5. */
 async function sendToHub(rttSamplesMs: readonly number[] = [20]) {
   const { node, world } = await probe(() => {}, { id: "n2", nodeIds: ["n0", "n1", "n2", "n3"] });
-  const failover = new HubFailover(node, { firstNodeMs: 100, substituteMs: 200 });
-  const hub = new Peer("n0", OPTIONS.intervalMs, world.now, new Link(0));
+  const failover = new HubFailover(node, OPTIONS);
+  const hub = new Peer("n0", OPTIONS.intervalMs, world.now);
   hub.recordReceived({ known: { n0: 0 }, wantsAnswer: false, sentAt: 0 }, world.now);
   for (const sample of rttSamplesMs) hub.rtt.addSample(sample);
   hub.recordSent({ n2: 5 }, true, world.now);
@@ -127,7 +126,7 @@ test("a heartbeat is due after ten seconds of silence, or after one during a fai
   expect(failover.isHeartbeatDue(hub, 10_000)).toBe(true);
   await world.advance(1_100);
   failover.recordReceived("n1");
-  const substitute = new Peer("n1", OPTIONS.intervalMs, 1_000, new Link(0));
+  const substitute = new Peer("n1", OPTIONS.intervalMs, 1_000);
   expect(failover.isHeartbeatDue(substitute, 1_999)).toBe(false);
   expect(failover.isHeartbeatDue(substitute, 2_000)).toBe(true);
 });

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { Link } from "./link.ts";
 import { Peer, type Timestamps } from "./peer.ts";
 
 const ROUND_INTERVAL_MS = 500;
@@ -7,7 +6,7 @@ const ROUND_INTERVAL_MS = 500;
 const ACK = { known: {}, wantsAnswer: false, sentAt: 0 };
 
 function createPeer(): Peer {
-  return new Peer("n1", ROUND_INTERVAL_MS, 0, new Link(0));
+  return new Peer("n1", ROUND_INTERVAL_MS, 0);
 }
 
 function receive(peer: Peer, timestamps: Timestamps, now: number): void {
@@ -131,14 +130,12 @@ test("once a peer is silent for a round and a timeout, a push seems lost even if
   expect(peer.isLossSuspected({ n0: 2 }, lastChanceAt + 1)).toBe(true);
 });
 
-test("an old ack shows a loss only if our latest message has had time to arrive", () => {
+test("an ack is overdue only once our latest message has had time to arrive", () => {
   const peer = createPeer();
-  const { latestSeq } = peer.link;
   peer.recordSent({}, false, 5_000);
   const timeoutAt = 5_000 + peer.rtt.timeoutMs;
-  expect(peer.hasMissedLatest(latestSeq - 1, timeoutAt - 1)).toBe(false);
-  expect(peer.hasMissedLatest(latestSeq - 1, timeoutAt)).toBe(true);
-  expect(peer.hasMissedLatest(latestSeq, timeoutAt)).toBe(false);
+  expect(peer.isAckOverdue(timeoutAt - 1)).toBe(false);
+  expect(peer.isAckOverdue(timeoutAt)).toBe(true);
 });
 
 test("a peer is idle after a second of silence, unless a push to it is under way", () => {

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { Replica } from "./anti-entropy.ts";
-import { Clock } from "./clock.ts";
+import { createLoneReplica } from "../../test/log-replica.ts";
+import type { Replica } from "./replica.ts";
 import { isBehind } from "./version-vector.ts";
 
 interface TestReplica {
@@ -19,8 +19,8 @@ interface TestReplicaOptions {
 function createReplica(nodeIndex: number, options: TestReplicaOptions = {}): TestReplica {
   const { writer = `n${nodeIndex}`, isNeeded = () => true } = options;
   const applied: number[] = [];
-  const clock = new Clock({ nodeIndex, nodeCount: 3 });
-  const replica = new Replica<number>(writer, clock, { apply: (value) => applied.push(value), isNeeded });
+  const apply = (value: number): void => void applied.push(value);
+  const replica = createLoneReplica({ nodeIndex, nodeCount: 3, writer }, { apply, isNeeded });
   return { replica, applied };
 }
 
@@ -83,10 +83,13 @@ test("a backlog is split into deltas of 5,000 entries", () => {
 
 test("a delta ends before a value that would make it too long, and the next one starts there", () => {
   const applied: number[] = [];
-  const sender = new Replica<string>("n0", new Clock({ nodeIndex: 0, nodeCount: 2 }), { apply() {} });
-  const receiver = new Replica<string>("n1", new Clock({ nodeIndex: 1, nodeCount: 2 }), {
-    apply: (value) => applied.push(value.length),
-  });
+  const sender = createLoneReplica<string>({ nodeIndex: 0, nodeCount: 2, writer: "n0" }, { apply() {} });
+  const receiver = createLoneReplica<string>(
+    { nodeIndex: 1, nodeCount: 2, writer: "n1" },
+    {
+      apply: (value) => applied.push(value.length),
+    },
+  );
   const lengths = [2 ** 23, 2 ** 23, 1];
   for (const length of lengths) sender.append("x".repeat(length));
   receiver.merge(sender.computeDelta(receiver.version));

@@ -1,6 +1,6 @@
 /**
- * Anti-entropy over per-writer logs with version vectors, as in Golding's timestamped anti-entropy (1992) and
- * Bayou (Petersen et al. 1997).
+ * One node's copy of the log. Replicas converge by anti-entropy over per-writer logs with version vectors, as in
+ * Golding's timestamped anti-entropy (1992) and Bayou (Petersen et al. 1997).
  *
  * Given a peer's version vector, a replica computes the delta: the entries that the peer is missing, oldest
  * first. Merging a delta is idempotent, so deltas may be lost, duplicated or reordered. No retransmission
@@ -17,14 +17,14 @@
  * A replica writes each append and merge to its journal, and replays the journal when it starts. It saves the
  * entries that it receives as well as its own, because its own may depend on them, and clients may have read them.
  *
- * This file has no timers and sends nothing. `replicator.ts` decides who exchanges deltas, and when.
+ * A replica sends nothing. `replicator.ts` decides who exchanges deltas, and when.
  */
 
-import type { Journal, Json } from "../index.ts";
-import { BatchBudget } from "../toolkit/index.ts";
+import type { Journal, Json, Node } from "../index.ts";
+import { assertInvariant, BatchBudget } from "../toolkit/index.ts";
 import type { Clock } from "./clock.ts";
 import { type Entry, iterateEntriesAfter } from "./entries.ts";
-import { assertInvariant } from "./invariant.ts";
+import { reportException, type StateMachine, wrapException } from "./state-machine.ts";
 import { isBehind, joinVersions, subtractVersion, type VersionVector } from "./version-vector.ts";
 
 const MAX_ENTRIES_PER_DELTA = 5_000;
@@ -34,24 +34,6 @@ const MAX_ENTRIES_PER_DELTA = 5_000;
  * in size. That keeps the cost per entry constant.
  */
 const MIN_ENTRIES_PER_COMPACTION = 10_000;
-
-/** The replicated state that the entries build up, such as a set or a map of registers. */
-export interface StateMachine<T> {
-  /**
-   * Applies an entry, at most once. An entry may never arrive if another node has compacted it away. Entries
-   * are applied in causal order. Concurrent entries are applied in different orders on different nodes, so
-   * they must commute.
-   *
-   * To order entries, compare `timestamp` and break ties with `writer`. A tie is rare: it takes a node that
-   * restarts and repeats one of its own timestamps.
-   */
-  apply(value: T, timestamp: number, writer: string): void;
-  /**
-   * Whether a node that is missing this entry still needs it. Return false for an entry that a later one has
-   * superseded, and compaction will drop it. Without this method the log only grows.
-   */
-  isNeeded?(value: T, timestamp: number, writer: string): boolean;
-}
 
 /**
  * The entries that one replica has and another is missing.
@@ -88,10 +70,17 @@ export interface Change<T> {
   readonly known?: VersionVector;
 }
 
-/** One node's copy of the log. */
+interface ReplicaOptions<T> {
+  readonly writer: string;
+  readonly clock: Clock;
+  readonly stateMachine: StateMachine<T>;
+  readonly journal?: Journal<Change<T>> | undefined;
+}
+
 export class Replica<T extends Json> {
   /** The writer ID under which this replica appends. */
   readonly writer: string;
+  readonly #node: Node;
   readonly #clock: Clock;
   readonly #stateMachine: StateMachine<T>;
   readonly #journal: Journal<Change<T>> | undefined;
@@ -102,15 +91,18 @@ export class Replica<T extends Json> {
   #versionRecord: VersionVector | null = null;
   #entriesUntilCompaction = MIN_ENTRIES_PER_COMPACTION;
   #totalEntryCount = 0;
-  readonly #applyErrors: Error[] = [];
 
-  constructor(writer: string, clock: Clock, stateMachine: StateMachine<T>, journal?: Journal<Change<T>>) {
+  /** Replays the journal, if there is one. */
+  constructor(node: Node, { writer, clock, stateMachine, journal }: ReplicaOptions<T>) {
     this.writer = writer;
+    this.#node = node;
     this.#clock = clock;
     this.#stateMachine = stateMachine;
     this.#journal = journal;
     this.#version.set(writer, 0);
-    for (const change of journal?.recover() ?? []) this.#apply(change);
+    for (const change of journal?.recover() ?? []) {
+      for (const error of this.#apply(change)) reportException(node, error);
+    }
     this.#compactIfDue();
   }
 
@@ -130,17 +122,16 @@ export class Replica<T extends Json> {
     return this.#totalEntryCount;
   }
 
-  /** Returns the exceptions from `apply` since the last call. They never interrupt a change or a replay. */
-  takeApplyErrors(): Error[] {
-    return this.#applyErrors.splice(0);
-  }
-
-  /** Appends a local entry, applies it, and returns its timestamp. */
+  /**
+   * Appends a local entry, applies it, and returns its timestamp.
+   * @throws {Error} if the state machine throws. The entry stays in the log.
+   */
   append(value: T): number {
     const timestamp = this.#clock.tick();
     const entry: Entry<T> = [timestamp, this.writer, value];
-    assertInvariant(this.#isNew(entry), "a new timestamp exceeds all that its writer has used");
-    this.#commit({ entries: [entry] });
+    assertInvariant(this.#node, this.#isNew(entry), "a new timestamp exceeds its writer's version");
+    const [error] = this.#commit({ entries: [entry] });
+    if (error !== undefined) throw error;
     return timestamp;
   }
 
@@ -193,41 +184,50 @@ export class Replica<T extends Json> {
 
     // The sender's vector can be ahead of its entries, because of compaction and skipped timestamps.
     const known = subtractVersion(computeDeltaEnd(delta), this.version);
-    this.#commit({ entries: entries.filter((entry) => this.#isNew(entry)), known });
-    assertInvariant(!isBehind(this.version, known), "the vector covers every merged delta");
+    const errors = this.#commit({ entries: entries.filter((entry) => this.#isNew(entry)), known });
+    assertInvariant(this.#node, !isBehind(this.version, known), "the vector covers each merged delta");
+    for (const error of errors) reportException(this.#node, error);
     return true;
   }
 
-  #commit(change: Change<T>): void {
+  /** Saves and applies a change. Returns the state machine's exceptions. */
+  #commit(change: Change<T>): Error[] {
     this.#journal?.append(change);
-    this.#apply(change);
+    const errors = this.#apply(change);
     // Compact only between changes, or the journal's new content would hold half of a merge.
     this.#compactIfDue();
+    return errors;
   }
 
-  #apply({ entries, known = {} }: Change<T>): void {
-    for (const entry of entries) if (this.#isNew(entry)) this.#add(entry);
+  /** Returns the state machine's exceptions instead of throwing them, so that a change always completes. */
+  #apply({ entries, known = {} }: Change<T>): Error[] {
+    const errors: Error[] = [];
+    for (const entry of entries) {
+      if (!this.#isNew(entry)) continue;
+      this.#store(entry);
+      const [timestamp, writer, value] = entry;
+      try {
+        this.#stateMachine.apply(value, timestamp, writer);
+      } catch (cause) {
+        errors.push(wrapException("apply", entry, cause));
+      }
+    }
     for (const [writer, timestamp] of Object.entries(known)) this.#advanceVersion(writer, timestamp);
+    return errors;
   }
 
   #isNew([timestamp, writer]: Entry<T>): boolean {
     return timestamp > (this.#version.get(writer) ?? 0);
   }
 
-  #add(entry: Entry<T>): void {
-    const [timestamp, writer, value] = entry;
+  #store(entry: Entry<T>): void {
+    const [timestamp, writer] = entry;
     const entries = this.#entriesByWriter.get(writer) ?? [];
     entries.push(entry);
-    this.#totalEntryCount += 1;
     this.#entriesByWriter.set(writer, entries);
-    this.#advanceVersion(writer, timestamp);
-    try {
-      this.#stateMachine.apply(value, timestamp, writer);
-    } catch (cause) {
-      // Wrap the error, because a definite `RpcError` would tell a client that nothing was written.
-      this.#applyErrors.push(new Error(`apply threw, but entry ${timestamp} stays in the log`, { cause }));
-    }
+    this.#totalEntryCount += 1;
     this.#entriesUntilCompaction -= 1;
+    this.#advanceVersion(writer, timestamp);
   }
 
   #advanceVersion(writer: string, timestamp: number): void {
