@@ -16,16 +16,24 @@
  */
 import { type Node, txnRwRegister } from "@gossip-glomers/protocol";
 import { GossipLog } from "@gossip-glomers/protocol/gossip";
+import { assertInvariant } from "@gossip-glomers/protocol/toolkit";
 import type { Registers, WriteSet } from "./registers.ts";
 
 export function serveTransactions(node: Node, registers: Registers, intervalMs: number): void {
   const log = new GossipLog<WriteSet>(node, { intervalMs }, registers);
 
+  /** The log saves the entry and applies it to `registers` now, and replicates it later. */
+  function commit(writeSet: WriteSet): void {
+    const latestSeen = registers.latestTimestamp;
+    const timestamp = log.append(writeSet);
+    // With a lower timestamp, the node would acknowledge writes that the registers have ignored.
+    assertInvariant(node, timestamp > latestSeen, "a commit beats every write that its node has seen");
+  }
+
   node.serve(txnRwRegister, {
     txn({ txn }) {
       const { results, writeSet } = registers.execute(txn);
-      // This is the commit: the log saves the entry and applies it to `registers`, and replicates it later.
-      if (writeSet.length > 0) log.append(writeSet);
+      if (writeSet.length > 0) commit(writeSet);
       return { txn: results };
     },
   });

@@ -1,7 +1,25 @@
-/** Reads the logs of several writers as one, by a k-way merge. */
+/** The entries of the log. Each writer's entries are stored separately, and read as one log by a k-way merge. */
 import type { VersionVector } from "./version-vector.ts";
 
 export type Entry<T> = readonly [timestamp: number, writer: string, value: T];
+
+/** Whether the timestamps never decrease. Entries of different writers may share a timestamp. */
+export function isSorted(entries: readonly Entry<unknown>[]): boolean {
+  let previous = 0;
+  for (const [timestamp] of entries) {
+    if (timestamp < previous) return false;
+    previous = timestamp;
+  }
+  return true;
+}
+
+export function coversAll(version: VersionVector, entries: readonly Entry<unknown>[]): boolean {
+  return entries.every((entry) => covers(version, entry));
+}
+
+export function covers(version: VersionVector, [timestamp, writer]: Entry<unknown>): boolean {
+  return timestamp <= (version[writer] ?? 0);
+}
 
 /** A position in one writer's log. */
 interface Cursor<T> {

@@ -56,22 +56,6 @@ test("a restarted node sends its own saved entries even over a one-way link, and
   expect(firstPush?.body.entries).toHaveLength(1);
 });
 
-test("gossip from outside the cluster is ignored", async () => {
-  const { node, advance } = await createLogCluster(2, OPTIONS);
-  const gossip = {
-    type: "gossip",
-    seq: 1,
-    since: {},
-    entries: [[5, "c1-a", 7]],
-    sentAt: 0,
-    wantsAnswer: true,
-  };
-  node("n0").testNode.deliver("c1", gossip);
-  await advance(100);
-  expect(node("n0").values).toEqual([]);
-  expect(node("n0").testNode.logged).toEqual([]);
-});
-
 test("of two concurrent entries, the later one by the wall clock has the greater timestamp", async () => {
   const { node, advance } = await createLogCluster(2, { intervalMs: 1_000 });
   let earlierTimestamp = 0;

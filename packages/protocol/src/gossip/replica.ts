@@ -23,7 +23,7 @@
 import type { Journal, Json, Node } from "../index.ts";
 import { assertInvariant, BatchBudget } from "../toolkit/index.ts";
 import type { Clock } from "./clock.ts";
-import { type Entry, iterateEntriesAfter } from "./entries.ts";
+import { coversAll, type Entry, isSorted, iterateEntriesAfter } from "./entries.ts";
 import { reportException, type StateMachine, wrapException } from "./state-machine.ts";
 import { isBehind, joinVersions, subtractVersion, type VersionVector } from "./version-vector.ts";
 
@@ -127,9 +127,11 @@ export class Replica<T extends Json> {
    * @throws {Error} if the state machine throws. The entry stays in the log.
    */
   append(value: T): number {
+    const latestSeen = this.#clock.latest;
     const timestamp = this.#clock.tick();
     const entry: Entry<T> = [timestamp, this.writer, value];
     assertInvariant(this.#node, this.#isNew(entry), "a new timestamp exceeds its writer's version");
+    assertInvariant(this.#node, timestamp > latestSeen, "a new timestamp exceeds all that the node has seen");
     const [error] = this.#commit({ entries: [entry] });
     if (error !== undefined) throw error;
     return timestamp;
@@ -181,6 +183,9 @@ export class Replica<T extends Json> {
 
     const senderHasMore = isBehind(this.version, senderVersion);
     if (!senderHasMore) return false;
+
+    assertInvariant(this.#node, isSorted(entries), "a delta's entries are in causal order");
+    assertInvariant(this.#node, coversAll(senderVersion, entries), "a sender's vector covers its entries");
 
     // The sender's vector can be ahead of its entries, because of compaction and skipped timestamps.
     const known = subtractVersion(computeDeltaEnd(delta), this.version);

@@ -18,6 +18,7 @@
  * A node's timestamp in the vector is thus a promise not to write at or below that timestamp. The node must
  * keep this promise after a restart (see `recovery.ts`).
  */
+import { covers, type Entry } from "../entries.ts";
 import { getNodeId, type VersionVector } from "../version-vector.ts";
 
 /** Computes the watermark of a replica from its version vector. */
@@ -30,4 +31,16 @@ export function computeWatermark(version: VersionVector, nodeIds: readonly strin
     promises.set(nodeId, Math.max(timestamp, promises.get(nodeId) ?? 0));
   }
   return Math.min(...nodeIds.map((nodeId) => promises.get(nodeId) ?? 0));
+}
+
+/** Whether a replica at `version` would add one of these sorted entries at or below its watermark. */
+export function addsToFinalPrefix(
+  entries: readonly Entry<unknown>[],
+  version: VersionVector,
+  nodeIds: readonly string[],
+): boolean {
+  const firstNewEntry = entries.find((entry) => !covers(version, entry));
+  if (firstNewEntry === undefined) return false;
+  const [timestamp] = firstNewEntry;
+  return timestamp <= computeWatermark(version, nodeIds);
 }
