@@ -45,3 +45,23 @@ test("timestamps are unique and exceed all that a node has seen, however physica
     }),
   );
 });
+
+test.each([2 ** 53, Number.POSITIVE_INFINITY, Number.NaN])("a physical time of %d is ignored", (time) => {
+  const clock = new Clock({ nodeIndex: 1, nodeCount: 3, readPhysicalTime: () => time });
+  expect([clock.tick(), clock.tick()]).toEqual([4, 7]);
+});
+
+test("timestamps keep rising after the clock has observed one near or beyond 2⁵³", async () => {
+  const nearLimit = fc.integer({ min: -50, max: 50 }).map((offset) => 2 ** 53 + offset);
+  const observed = fc.oneof(nearLimit, fc.double({ min: 2 ** 53, max: 8.64e18, noNaN: true }));
+  await fc.assert(
+    fc.property(observed, fc.integer({ min: 1, max: 25 }), fc.nat(), (timestamp, nodeCount, index) => {
+      const clock = new Clock({ nodeIndex: index % nodeCount, nodeCount });
+      clock.observe(timestamp);
+      for (let count = 0; count < 10; count += 1) {
+        const { latest } = clock;
+        expect(clock.tick()).toBeGreaterThan(latest);
+      }
+    }),
+  );
+});

@@ -44,6 +44,7 @@ test.each([
   { entries: [[5, "n1", 7]] },
   { entries: [[5, "__proto__", 7]] },
   { entries: [...VALID.entries, [-1, "n1-b", 8]] },
+  { entries: [2 ** 60, 2 ** 59].map((timestamp) => [timestamp, "n1-a", 7]) },
 ])("a peer's message with %j gets error 12, and the node keeps working", async (fields) => {
   const { node, advance } = await createLogCluster(2, OPTIONS);
   const reply = await node("n0").testNode.request("n1", { ...VALID, ...fields });

@@ -161,10 +161,10 @@ export class Replica<T extends Json> {
     for (const entry of iterateEntriesAfter(this.#entriesByWriter, receiverVersion)) {
       const [timestamp, , value] = entry;
       if (!budget.tryAdd(value)) {
-        const lastIncluded = entries.at(-1)?.[0] ?? 0;
         // The first omitted entry may share a timestamp with the last included entry. That timestamp is then
         // incomplete.
-        completeUpTo = Math.min(lastIncluded, timestamp - 1);
+        const lastComplete = entries.findLast(([included]) => included < timestamp);
+        completeUpTo = lastComplete?.[0] ?? 0;
         break;
       }
       entries.push(entry);
