@@ -14,7 +14,7 @@
  *
  * 1. `gossip-log.ts` assembles the log, and lists the calls on the value's path.
  * 2. `replicator.ts` sends the value to the hub, and from there to the other nodes.
- * 3. `replica.ts` saves the value on each node, and passes it to `apply` below.
+ * 3. `replica.ts` saves the value on each node, and passes it to `GrowOnlySet.apply`.
  *
  * `hub-failover.ts`, in the same folder, has the two rules by which the nodes replace an unreachable hub.
  */
@@ -47,7 +47,7 @@ export function createFinalServer({ profile }: BroadcastOptions): NodeSetup {
 
 export function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {
   const messages = new GrowOnlySet();
-  const log = new GossipLog<Json>(node, logOptions, { apply: (message) => messages.add(message) });
+  const log = new GossipLog<Json>(node, logOptions, messages);
 
   node.serve(broadcast, {
     topology() {
@@ -57,7 +57,9 @@ export function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {
       log.start();
     },
     broadcast({ message }) {
-      log.append(message);
+      // A repeated value needs no second entry. Its first entry is in this node's journal, and this node passes
+      // on every entry that it has, whoever wrote it.
+      if (!messages.has(message)) log.append(message);
     },
     read() {
       return { messages: messages.values };

@@ -22,7 +22,7 @@ test("a node's own later write makes its earlier one obsolete", () => {
   expect(registers.isNeeded([[1, "old"]], 4, "n0")).toBe(false);
 });
 
-test("a transaction is needed until the last of its writes is overwritten", () => {
+test("a transaction loses its overwritten writes, and is needed until the last one is overwritten", () => {
   const registers = new Registers();
   const writeSet: WriteSet = [
     [1, "old"],
@@ -31,6 +31,7 @@ test("a transaction is needed until the last of its writes is overwritten", () =
   registers.apply(writeSet, 4, "n0");
   registers.apply([[1, "new"]], 5, "n1");
   expect(registers.isNeeded(writeSet, 4, "n0")).toBe(true);
+  expect(registers.trim(writeSet, 4, "n0")).toEqual([[2, "old"]]);
   registers.apply([[2, "new"]], 6, "n1");
   expect(registers.isNeeded(writeSet, 4, "n0")).toBe(false);
 });

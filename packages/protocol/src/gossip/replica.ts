@@ -11,8 +11,8 @@
  * it so. A delta that is too large is cut at a timestamp, and advances the vector only that far. A delta that
  * was computed against a vector that the receiver has not reached is rejected.
  *
- * With compaction, a truncated delta may cover a dropped entry, but end before the entry that superseded it.
- * Such a delta must not be merged by itself, so `backlog.ts` holds it until the rest arrives.
+ * With compaction (`compactor.ts`), a truncated delta may cover a dropped entry, but end before the entry that
+ * superseded it. Such a delta must not be merged by itself, so `backlog.ts` holds it until the rest arrives.
  *
  * A replica writes each append and merge to its journal, and replays the journal when it starts. It saves the
  * entries that it receives as well as its own, because its own may depend on them, and clients may have read them.
@@ -23,17 +23,12 @@
 import type { Journal, Json, Node } from "../index.ts";
 import { assertInvariant, BatchBudget } from "../toolkit/index.ts";
 import type { Clock } from "./clock.ts";
+import { Compactor } from "./compactor.ts";
 import { coversAll, type Entry, isSorted, iterateEntriesAfter } from "./entries.ts";
 import { reportException, type StateMachine, wrapException } from "./state-machine.ts";
 import { isBehind, joinVersions, subtractVersion, type VersionVector } from "./version-vector.ts";
 
 const MAX_ENTRIES_PER_DELTA = 5_000;
-
-/**
- * The minimum number of new entries between compactions. A larger log is compacted only once it has doubled
- * in size. That keeps the cost per entry constant.
- */
-const MIN_ENTRIES_PER_COMPACTION = 10_000;
 
 /**
  * The entries that one replica has and another is missing.
@@ -84,13 +79,16 @@ export class Replica<T extends Json> {
   readonly #clock: Clock;
   readonly #stateMachine: StateMachine<T>;
   readonly #journal: Journal<Change<T>> | undefined;
+  /** Undefined if the state machine needs every entry forever. */
+  readonly #compactor: Compactor<T> | undefined;
   /** Each writer's entries, in ascending order of timestamp. */
   readonly #entriesByWriter = new Map<string, Entry<T>[]>();
   readonly #version = new Map<string, number>();
   /** Caches `#version` as a record. It is read for every peer, and copying is far cheaper than rebuilding. */
   #versionRecord: VersionVector | null = null;
-  #entriesUntilCompaction = MIN_ENTRIES_PER_COMPACTION;
   #totalEntryCount = 0;
+  /** More than one if `apply` itself appends. */
+  #changesInProgress = 0;
 
   /** Replays the journal, if there is one. */
   constructor(node: Node, { writer, clock, stateMachine, journal }: ReplicaOptions<T>) {
@@ -99,6 +97,8 @@ export class Replica<T extends Json> {
     this.#clock = clock;
     this.#stateMachine = stateMachine;
     this.#journal = journal;
+    const canCompact = stateMachine.isNeeded !== undefined || stateMachine.trim !== undefined;
+    this.#compactor = canCompact ? new Compactor(node, stateMachine) : undefined;
     this.#version.set(writer, 0);
     for (const change of journal?.recover() ?? []) {
       for (const error of this.#apply(change)) reportException(node, error);
@@ -114,7 +114,7 @@ export class Replica<T extends Json> {
 
   /** Whether the log may omit superseded entries, which either this replica or another has dropped. */
   get usesCompaction(): boolean {
-    return this.#stateMachine.isNeeded !== undefined;
+    return this.#compactor !== undefined;
   }
 
   /** How many entries this replica has ever added, including those that it has dropped since. */
@@ -198,14 +198,16 @@ export class Replica<T extends Json> {
   /** Saves and applies a change. Returns the state machine's exceptions. */
   #commit(change: Change<T>): Error[] {
     this.#journal?.append(change);
+    this.#changesInProgress += 1;
     const errors = this.#apply(change);
+    this.#changesInProgress -= 1;
     // Compact only between changes, or the journal's new content would hold half of a merge.
-    this.#compactIfDue();
+    if (this.#changesInProgress === 0) this.#compactIfDue();
     return errors;
   }
 
   /** Returns the state machine's exceptions instead of throwing them, so that a change always completes. */
-  #apply({ entries, known = {} }: Change<T>): Error[] {
+  #apply({ entries, known }: Change<T>): Error[] {
     const errors: Error[] = [];
     for (const entry of entries) {
       if (!this.#isNew(entry)) continue;
@@ -217,7 +219,7 @@ export class Replica<T extends Json> {
         errors.push(wrapException("apply", entry, cause));
       }
     }
-    for (const [writer, timestamp] of Object.entries(known)) this.#advanceVersion(writer, timestamp);
+    if (known !== undefined) this.#storeVector(known);
     return errors;
   }
 
@@ -231,8 +233,13 @@ export class Replica<T extends Json> {
     entries.push(entry);
     this.#entriesByWriter.set(writer, entries);
     this.#totalEntryCount += 1;
-    this.#entriesUntilCompaction -= 1;
+    this.#compactor?.recordEntry(entry);
     this.#advanceVersion(writer, timestamp);
+  }
+
+  #storeVector(known: VersionVector): void {
+    this.#compactor?.recordVector(known);
+    for (const [writer, timestamp] of Object.entries(known)) this.#advanceVersion(writer, timestamp);
   }
 
   #advanceVersion(writer: string, timestamp: number): void {
@@ -243,17 +250,12 @@ export class Replica<T extends Json> {
 
   /** Drops superseded entries. The version vector still covers them, so they are never received again. */
   #compactIfDue(): void {
-    if (this.#entriesUntilCompaction > 0) return;
-    const isNeeded = this.#stateMachine.isNeeded?.bind(this.#stateMachine);
-    if (isNeeded === undefined) return;
-    let keptCount = 0;
-    for (const [writer, entries] of this.#entriesByWriter) {
-      const needed = entries.filter(([timestamp, , value]) => isNeeded(value, timestamp, writer));
-      this.#entriesByWriter.set(writer, needed);
-      keptCount += needed.length;
-    }
-    this.#entriesUntilCompaction = Math.max(keptCount, MIN_ENTRIES_PER_COMPACTION);
+    const compactor = this.#compactor;
+    if (compactor === undefined || !compactor.isDue) return;
+    compactor.compact(this.#entriesByWriter);
+    if (!compactor.isJournalWorthRewriting) return;
     this.#journal?.replace(this.#listChanges());
+    compactor.recordJournalRewritten();
   }
 
   /** Yields changes that rebuild this replica from nothing. */

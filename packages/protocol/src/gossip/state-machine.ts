@@ -2,7 +2,12 @@
 import type { Node } from "../index.ts";
 import type { Entry } from "./entries.ts";
 
-/** The replicated state that the entries build up, such as a set or a map of registers. */
+/**
+ * The replicated state that the entries build up, such as a set or a map of registers.
+ *
+ * Its methods must not throw, because an entry is already in the log when they see it. If one throws anyway, the
+ * entry stays in the log, and every node that runs into the exception reports it.
+ */
 export interface StateMachine<T> {
   /**
    * Applies an entry, at most once. An entry may never arrive if another node has compacted it away. Entries
@@ -18,6 +23,11 @@ export interface StateMachine<T> {
    * superseded, and compaction will drop it. Without this method the log only grows.
    */
   isNeeded?(value: T, timestamp: number, writer: string): boolean;
+  /**
+   * Returns a needed entry's value without the parts that later entries have superseded, or `value` itself if
+   * there are none. Compaction keeps only the result, and `apply` may receive it in place of the original.
+   */
+  trim?(value: T, timestamp: number, writer: string): T;
 }
 
 /**

@@ -1,0 +1,76 @@
+import { expect, test } from "vitest";
+import { message, type Node, RpcError } from "../index.ts";
+import { type Cluster, cluster, type TestNode } from "../testing/index.ts";
+import { GossipLog, OffsetLog, type StateMachine } from "./index.ts";
+
+const add = message<{ readonly value: string }>("add");
+const read = message<object, { readonly values: readonly string[] }>("read");
+
+/** This value alone makes a compaction due. */
+const HUGE_VALUE = "x".repeat(4_000_000);
+
+/** A definite error, which would tell a client that its request had no effect. */
+function refuse(): never {
+  throw RpcError.preconditionFailed("insufficient funds");
+}
+
+/** Starts three nodes whose `apply` throws for the value "bad". They store the first letters of other values. */
+async function startCluster(
+  Log: typeof GossipLog | typeof OffsetLog,
+  methods: Partial<StateMachine<string>> = {},
+): Promise<Cluster> {
+  function startLog(node: Node): void {
+    const values: string[] = [];
+    function apply(value: string): void {
+      if (value === "bad") refuse();
+      values.push(value.slice(0, 4));
+    }
+    const log = new Log<string>(node, { intervalMs: 100 }, { apply, ...methods });
+    node.on(add, ({ value }) => void log.append(value));
+    node.on(read, () => ({ values }));
+  }
+  const started = await cluster((node) => node.onInit(() => startLog(node)));
+  await started.advance(1_000);
+  return started;
+}
+
+function listErrors({ logged }: TestNode): string[] {
+  return logged.filter(({ level }) => level === "error").map(({ line }) => line);
+}
+
+test.each([GossipLog, OffsetLog])(
+  "if apply throws in a $name, the client's error is indefinite, and every node reports it and carries on",
+  async (Log) => {
+    const { node, nodes, advance } = await startCluster(Log);
+    await expect(node("n1").request("c1", add, { value: "bad" })).rejects.toMatchObject({ definite: false });
+    // This entry travels in the same delta.
+    await node("n1").request("c1", add, { value: "good" });
+    await advance(1_000);
+    for (const each of nodes) {
+      expect(await each.request("c2", read, {})).toEqual({ values: ["good"] });
+      expect(listErrors(each)).toEqual([expect.stringMatching(/apply must not throw.*insufficient funds/s)]);
+    }
+  },
+);
+
+test("a node restarts although apply throws for a saved entry, and reports the exception again", async () => {
+  const { node } = await startCluster(GossipLog);
+  await node("n1").request("c1", { type: "add", value: "bad" });
+  await node("n1").request("c1", add, { value: "good" });
+  await node("n1").restart();
+  await node("n1").world.settle();
+  expect(await node("n1").request("c2", read, {})).toEqual({ values: ["good"] });
+  expect(listErrors(node("n1"))).toEqual([expect.stringContaining("apply must not throw")]);
+});
+
+test.each<{ mistake: string; methods: Partial<StateMachine<string>> }>([
+  { mistake: "isNeeded throws", methods: { isNeeded: refuse } },
+  { mistake: "trim throws", methods: { trim: refuse } },
+])("if $mistake, the append succeeds, the entry stays, and the node reports it", async ({ methods }) => {
+  const { node } = await startCluster(GossipLog, methods);
+  await node("n1").request("c1", add, { value: HUGE_VALUE });
+  await node("n1").restart();
+  await node("n1").world.settle();
+  expect(await node("n1").request("c2", read, {})).toEqual({ values: ["xxxx"] });
+  expect(listErrors(node("n1"))).toEqual([expect.stringContaining("isNeeded or trim must not throw")]);
+});
