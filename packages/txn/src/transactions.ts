@@ -11,7 +11,7 @@
  * - Atomic visibility: a replica applies an entry in one step, so readers see all its writes or none.
  * - Causal consistency: the log delivers an entry after those that its writer had seen. This holds for a
  *   sticky client, one that stays with its node, as Maelstrom's do. Another node may not have its writes yet.
- * - Durability: the log's journal is synced before the reply leaves, and replayed after a restart.
+ * - Durability: the log's journal is saved before the reply leaves, and replayed after a restart.
  * - Convergence: all replicas resolve concurrent writes alike. See `registers.ts`.
  */
 import { type Node, txnRwRegister } from "@gossip-glomers/protocol";

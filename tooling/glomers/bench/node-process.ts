@@ -23,13 +23,14 @@ export class NodeProcess {
     this.#stderr = text(this.#child.stderr);
   }
 
+  /** An `init` from the first client marks a first start, so the node begins with an empty journal. */
   initialise(): Promise<void> {
-    return this.exchange([INIT]);
+    return this.exchange([INIT], "c0");
   }
 
   /** Sends the requests in one write, and resolves when each has a reply. */
-  async exchange(bodies: readonly object[]): Promise<void> {
-    const lines = bodies.map((body, id) => `${JSON.stringify({ id, src: "c1", dest: "n0", body })}\n`);
+  async exchange(bodies: readonly object[], src = "c1"): Promise<void> {
+    const lines = bodies.map((body, id) => `${JSON.stringify({ id, src, dest: "n0", body })}\n`);
     this.#child.stdin.write(lines.join(""));
     let replyCount = 0;
     while (replyCount < bodies.length) {
