@@ -34,13 +34,19 @@ async function startCluster(
   return started;
 }
 
+/** Returns the first line of each exception that the node has reported, and of each cause. */
 function listErrors({ logged }: TestNode): string[] {
-  return logged.filter(({ level }) => level === "error").map(({ line }) => line);
+  return logged.map(({ line }) => line).filter((line) => line.includes("Error: "));
 }
 
-test.each([GossipLog, OffsetLog])(
-  "if apply throws in a $name, the client's error is indefinite, and every node reports it and carries on",
-  async (Log) => {
+/** Matches one report of the exception from `refuse`. */
+function describeReport(method: string): unknown[] {
+  return [expect.stringContaining(`${method} must not throw`), expect.stringContaining("insufficient funds")];
+}
+
+test.each([{ Log: GossipLog }, { Log: OffsetLog }])(
+  "if apply throws in a $Log.name, the client's error is indefinite, and every node reports it and carries on",
+  async ({ Log }) => {
     const { node, nodes, advance } = await startCluster(Log);
     await expect(node("n1").request("c1", add, { value: "bad" })).rejects.toMatchObject({ definite: false });
     // This entry travels in the same delta.
@@ -48,7 +54,7 @@ test.each([GossipLog, OffsetLog])(
     await advance(1_000);
     for (const each of nodes) {
       expect(await each.request("c2", read, {})).toEqual({ values: ["good"] });
-      expect(listErrors(each)).toEqual([expect.stringMatching(/apply must not throw.*insufficient funds/s)]);
+      expect(listErrors(each)).toEqual(describeReport("apply"));
     }
   },
 );
@@ -60,7 +66,7 @@ test("a node restarts although apply throws for a saved entry, and reports the e
   await node("n1").restart();
   await node("n1").world.settle();
   expect(await node("n1").request("c2", read, {})).toEqual({ values: ["good"] });
-  expect(listErrors(node("n1"))).toEqual([expect.stringContaining("apply must not throw")]);
+  expect(listErrors(node("n1"))).toEqual(describeReport("apply"));
 });
 
 test.each<{ mistake: string; methods: Partial<StateMachine<string>> }>([
@@ -72,5 +78,5 @@ test.each<{ mistake: string; methods: Partial<StateMachine<string>> }>([
   await node("n1").restart();
   await node("n1").world.settle();
   expect(await node("n1").request("c2", read, {})).toEqual({ values: ["xxxx"] });
-  expect(listErrors(node("n1"))).toEqual([expect.stringContaining("isNeeded or trim must not throw")]);
+  expect(listErrors(node("n1"))).toEqual(describeReport("isNeeded or trim"));
 });
