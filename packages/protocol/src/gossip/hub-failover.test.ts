@@ -303,3 +303,25 @@ test("a node that steps down for a restarted hub answers it with a single messag
   node("n0").log.start();
   expect(await recordGossip(115)).toEqual(["n0>n1", "n1>n0"]);
 });
+
+test("a follower acknowledges at once a peer that uses it as a hub, so that the peer does not time out", async () => {
+  const { node, advance, dropMessages, recordGossip } = await startBetweenRounds(3);
+  dropMessages(({ src, dest }) => [src, dest].toSorted().join() === "n0,n2");
+  node("n2").log.append(1);
+  await advance(11_000);
+  // This entry makes n1 hear from n0. While its own hub is idle, n1 would flush at once anyway.
+  node("n1").log.append(2);
+  await advance(300);
+  node("n2").log.append(3);
+  expect(await recordGossip(25)).toEqual(expect.arrayContaining(["n2>n1", "n1>n2"]));
+});
+
+test("a new hub holds back its batches from a peer that does not follow it yet", async () => {
+  const { node, advance, isolate, recordGossip } = await startBetweenRounds(3);
+  isolate("n0");
+  node("n2").log.append(1);
+  await advance(1_150);
+  expect(node("n1").values).toEqual([1]);
+  node("n2").log.append(2);
+  expect(await recordGossip(400)).not.toContain("n2>n1");
+});
