@@ -295,3 +295,17 @@ describe("the cause", () => {
     expect(["write-ignored", "number-delivered"]).toContain(phrases?.because[0]?.id);
   });
 });
+
+describe("a slip that JavaScript accepts", () => {
+  test("is logged if clearInterval gets a node's timer", async () => {
+    const code = editSolution("2", ["return {", "clearInterval(node.every(1000, () => {}));\nreturn {"]);
+    const response = await runWorkspace({ ...createWorkspace(getStep("2")), code });
+    assertFinished(response);
+    expect(response.trace).toContain("Call timer.cancel()");
+  });
+
+  test("is explained if for...in yields the destinations", async () => {
+    const { because } = await explainSolution("3b", [/ of (neighbours)/, " in $1"]);
+    expect(because).toContain(render(phrase("advice-name-not-index")));
+  });
+});

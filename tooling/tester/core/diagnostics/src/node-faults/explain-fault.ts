@@ -228,6 +228,7 @@ function adviseOnDestination(address: string, line: string): Phrase {
   const body = isExactRecord(message) ? message.body : undefined;
   const isReply = isExactRecord(body) && body.in_reply_to !== undefined;
   if (isReply) return phrase("advice-reply-to-src");
+  if (/^\d+$/.test(address)) return phrase("advice-name-not-index");
   return phrase(isDefaultNodeName(address) ? "advice-known-peers" : "advice-known-addresses");
 }
 

@@ -161,6 +161,12 @@ The first such line from n0 is "got an echo!". After such a line, Maelstrom itse
       "a message to an index in place of a name",
       { fault: "unknown-address", line: '{"src":"n0","dest":"0"}', address: "0" },
       'n0 sent a message to "0", which does not exist.',
+      "use for...of, not for...in",
+    ],
+    [
+      "a message to a misspelt service",
+      { fault: "unknown-address", line: '{"src":"n0","dest":"linkv"}', address: "linkv" },
+      'n0 sent a message to "linkv", which does not exist.',
       "Nodes have the names in the node_ids",
     ],
     [

@@ -5,13 +5,14 @@ import { bindContext } from "@gossip-glomers/simulator/node";
 import type { ProcessParts } from "./process.ts";
 
 /** @returns the exports of `node:timers`, and those of `node:timers/promises` */
-export function createTimerModules({ loop, runtime }: ProcessParts): {
+export function createTimerModules({ loop, runtime, system }: ProcessParts): {
   readonly timers: Timers;
   readonly promises: object;
 } {
   const timers = createTimers({
     prepareTimer: (delayMs) => loop.prepareTimer(milliseconds(delayMs)),
     scheduleImmediate: (fire) => loop.setImmediate(fire),
+    warn: (text) => system.writeStderr(`WARN  ${text}\n`),
     bindContext,
     hasSerializableTimers: runtime !== "Node",
     ref: () => loop.ref(),

@@ -78,6 +78,8 @@ export const FAULT_WORDING = {
   "advice-reply-to-src": "Reply to the src of the request.",
   "advice-known-addresses":
     'Nodes have the names in the node_ids of "init". Services are called lin-kv, seq-kv, lww-kv and lin-tso.',
+  "advice-name-not-index":
+    "Send to a node's ID, such as n0, and not to its index in a list. To loop over IDs in JavaScript, use for...of, not for...in.",
   "advice-known-peers":
     'Take the names of the other nodes from the node_ids in "init". The first node is n0.',
 

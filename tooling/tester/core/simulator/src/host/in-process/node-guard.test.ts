@@ -37,6 +37,29 @@ describe("while a node is guarded", () => {
     expect([...delaysMs]).toEqual([0, 20]);
   });
 
+  test.each(["clearTimeout", "clearInterval"] as const)(
+    "%s warns once of a timer from our library, and leaves it running",
+    (name) => {
+      class LibraryTimer {
+        isCancelled = false;
+        cancel(): void {
+          this.isCancelled = true;
+        }
+      }
+      const timer = new LibraryTimer();
+      const log: string[] = [];
+      const running = createRunningNode("n0", new Set(), log);
+      const clear = (value: unknown) =>
+        nodeGuard.runAsNode(running, () => Reflect.apply(globalThis[name], undefined, [value]));
+      for (const value of [undefined, null, 7, {}, { cancel: true }]) clear(value);
+      expect(log).toEqual([]);
+      clear(timer);
+      clear(timer);
+      expect(log).toEqual([expect.stringMatching(/^warn .*Call timer\.cancel\(\)/)]);
+      expect(timer.isCancelled).toBe(false);
+    },
+  );
+
   test("it can clear a real timer", async () => {
     let hasFired = false;
     const timer = setImmediate(() => {

@@ -17,7 +17,7 @@ import { EXPORT_KINDS, listFunctions } from "./node-apis.ts";
 import { bindToNode, currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
 import type { SimulatedGlobals } from "./simulated-globals.ts";
 import { type SimulatedModules, simulatedModules } from "./simulated-modules.ts";
-import { SimulatedTimer } from "./timers.ts";
+import { isLibraryTimer, SimulatedTimer } from "./timers.ts";
 
 /** The other methods of `console` print through these. */
 const CONSOLE_METHODS = ["log", "info", "debug", "warn", "error"] as const;
@@ -219,7 +219,7 @@ function wrap<Target extends object>(owner: object, key: string, handler: ProxyH
 
 /** Detects a real timer handle, because a node may clear a timer that was set before the run. */
 function isRealTimer(timer: unknown): boolean {
-  return typeof timer === "object" && !(timer instanceof SimulatedTimer);
+  return typeof timer === "object" && !(timer instanceof SimulatedTimer) && !isLibraryTimer(timer);
 }
 
 function readNodeTime(): number | undefined {

@@ -73,6 +73,7 @@ export function simulatedGlobals(runtime: NodeRuntime): SimulatedGlobals {
   const timers = createTimers({
     prepareTimer: (delayMs) => (fire) => runtime.setTimer(delayMs, fire),
     scheduleImmediate: createImmediateScheduler(runtime),
+    warn: (text) => runtime.log("warn", text),
     bindContext: runtime.bindContext,
   });
   const temporal: object | undefined = Reflect.get(globalThis, "Temporal");

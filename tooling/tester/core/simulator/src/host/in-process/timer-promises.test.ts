@@ -9,7 +9,7 @@ function createModule() {
     callbacks.add(callback);
     return { cancel: () => callbacks.delete(callback) };
   };
-  const timers = createTimers({ prepareTimer: () => schedule, scheduleImmediate: schedule });
+  const timers = createTimers({ prepareTimer: () => schedule, scheduleImmediate: schedule, warn() {} });
   function fire(): void {
     for (const callback of [...callbacks]) callback();
   }

@@ -10,6 +10,8 @@ const MAX_DELAY_MS = 2 ** 31 - 1;
  */
 export const MAX_INSTANT_IMMEDIATES = 100;
 
+const LIBRARY_TIMER_WARNING = "clearTimeout and clearInterval do not stop a node's timer. Call timer.cancel().";
+
 type Callback = (...args: unknown[]) => void;
 type Schedule = (fire: () => void) => { cancel(): void };
 
@@ -18,6 +20,8 @@ export interface TimerLoop {
   /** Called once per timer, with a valid delay in whole milliseconds. */
   prepareTimer(delayMs: number): Schedule;
   readonly scheduleImmediate: Schedule;
+  /** Writes a warning to the node's log. */
+  warn(text: string): void;
   /** Carries the stores of `AsyncLocalStorage` from a timer's creator to its callback. */
   readonly bindContext?: ((task: () => void) => () => void) | undefined;
   /** Whether `JSON.stringify` accepts a pending timer, as it does in Deno and Bun. */
@@ -137,8 +141,17 @@ export class SimulatedTimer {
   }
 }
 
+/**
+ * Detects a timer from our library's `node.after` or `node.every`. We test its shape and not its class, because
+ * a project has its own copy of the library.
+ */
+export function isLibraryTimer(timer: unknown): boolean {
+  return typeof timer === "object" && timer !== null && "cancel" in timer && typeof timer.cancel === "function";
+}
+
 export function createTimers(loop: TimerLoop): Timers {
   const ids: TimerIds = { last: 0, timers: new Map() };
+  let hasWarned = false;
   function start(kind: TimerKind, schedule: Schedule, callback: Callback, args: unknown[]): SimulatedTimer {
     assertFunction("callback", callback);
     const timer: SimulatedTimer = new SimulatedTimer(loop, ids, kind, schedule, () =>
@@ -154,6 +167,11 @@ export function createTimers(loop: TimerLoop): Timers {
   function clearTimeout(timer: unknown): void {
     if (typeof timer === "number" || typeof timer === "string") ids.timers.get(Number(timer))?.close();
     else if (timer instanceof SimulatedTimer && !SimulatedTimer.isImmediate(timer)) timer.close();
+    else if (!hasWarned && isLibraryTimer(timer)) {
+      // The timer keeps running, as it would in a real process.
+      hasWarned = true;
+      loop.warn(LIBRARY_TIMER_WARNING);
+    }
   }
   return {
     setTimeout: (callback, delayMs, ...args) => start("timeout", after(delayMs), callback, args),
