@@ -1,10 +1,11 @@
 import { join } from "node:path";
+import type { TryStart } from "@gossip-glomers/host/runtime";
 import { buildJavaScriptProgram } from "@gossip-glomers/javascript/build/build";
-import { findStartProblem } from "@gossip-glomers/javascript/runtimes/own-start";
+import { findStartProblem, runsWithoutLauncher } from "@gossip-glomers/javascript/runtimes/own-start";
 import { tryStart } from "@gossip-glomers/runner/run/try-start";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { hasExecuteBit } from "@gossip-glomers/trace/file-system";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 
 const SHEBANG = "#!/usr/bin/env node\n";
 const LIBRARY =
@@ -17,16 +18,19 @@ const tsconfig = (compilerOptions: object): Files => ({
   "tsconfig.json": JSON.stringify({ compilerOptions }),
 });
 
-async function findProblem(main: string, files: Files) {
+async function prepare(main: string, files: Files) {
   const directory = createProject({ "main.ts": main, "lib.ts": LIBRARY, ...manifest({}), ...files });
   const path = join(directory, "main.ts");
   const program = await buildJavaScriptProgram(path, [], { directory }, null);
   const located = { subject: { kind: "module", file: "main.ts", args: [] }, path } as const;
   const { signal } = new AbortController();
-  const problem = await findStartProblem(located, program, directory, (file) =>
-    tryStart(file, ["n0"], signal),
-  );
-  return { problem, startsItself: hasExecuteBit(path) };
+  const start = vi.fn<TryStart>((file) => tryStart(file, ["n0"], signal));
+  return { located, program, directory, start, startsItself: hasExecuteBit(path) };
+}
+
+async function findProblem(main: string, files: Files) {
+  const { located, program, directory, start, startsItself } = await prepare(main, files);
+  return { problem: await findStartProblem(located, program, directory, start), startsItself };
 }
 
 describe("a file that starts itself", () => {
@@ -58,6 +62,30 @@ describe("a file that starts itself", () => {
     ["its project is for Bun", SHEBANG + REFUSED, { "bun.lock": "" }],
   ])("has no problem if %s", async (_, main, files) => {
     expect((await findProblem(main, files)).problem).toBeNull();
+  });
+});
+
+describe("the process run", () => {
+  const MAIN = `${SHEBANG}import { run } from "./lib.ts"; run();`;
+
+  it("needs no launcher if Node starts the file, and the later check needs no second trial", async ({ skip }) => {
+    const { located, program, directory, start, startsItself } = await prepare(MAIN, {});
+    skip(!startsItself, "this disk has no execute bits");
+    expect(await runsWithoutLauncher(located, program, start)).toBe(true);
+    expect(await findStartProblem(located, program, directory, start)).toBeNull();
+    expect(start).toHaveBeenCalledOnce();
+  });
+
+  it.each<[string, string, Files]>([
+    ["Node rejects the file", `${MAIN} enum A {}`, {}],
+    ["the file has no shebang", MAIN.replace(SHEBANG, ""), {}],
+    ["a module loads later", `${MAIN} setTimeout(() => import("./late"), 5000);`, { "late.ts": "" }],
+    ["a computed module loads later", `${MAIN} setTimeout((name) => import(name), 5000, "./lib");`, {}],
+    ["tsc treats class fields differently", MAIN, tsconfig({ target: "es2020" })],
+    ["the project has a bundler", MAIN, manifest({ devDependencies: { esbuild: "1" } })],
+  ])("needs our launcher if %s", async (_, main, files) => {
+    const { located, program, start } = await prepare(main, files);
+    expect(await runsWithoutLauncher(located, program, start)).toBe(false);
   });
 });
 

@@ -151,7 +151,12 @@ export interface Runtime<Built extends LoadableProgram = LoadableProgram> extend
    *
    * @throws {OptionError} if the process cannot be started
    */
-  planConfirmation?(located: LocatedModule, program: Built, directory: string): Promise<Confirmation | null>;
+  planConfirmation?(
+    located: LocatedModule,
+    program: Built,
+    directory: string,
+    tryStart: TryStart,
+  ): Promise<Confirmation | null>;
   /** A program may start under glomers, yet fail to start with the user's own tools. Checks for that case. */
   findStartProblem?(
     located: LocatedModule,

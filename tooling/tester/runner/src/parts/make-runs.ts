@@ -17,9 +17,11 @@ import { createProgram, type LoadedProcess, type Program } from "@gossip-glomers
 import { resolveSubjectPath } from "@gossip-glomers/programs/resolve-subject";
 import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
 import { escapeControls } from "@gossip-glomers/report/terminal";
+import { tryStart } from "../run/try-start.ts";
 import { createExecutor } from "./create-executor.ts";
 import { type Execution, executePlan, listEvidence, type Position, type Runner } from "./execute-plan.ts";
 import { makeAttempts } from "./make-attempts.ts";
+import { listNodes } from "./part-options.ts";
 import { createProcessRun, type ProcessRun } from "./process-run.ts";
 import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
 import { captionRun, type RunListener } from "./run-progress.ts";
@@ -92,6 +94,7 @@ export async function makeRuns(
           located,
           virtualSubject.pool.program,
           directory,
+          (executable) => tryStart(expandSettings(executable), listNodes(part), signal),
         );
         const confirmation = await planning?.catch(ignoreFailedBuild);
         return confirmation && { ...confirmation, executable: expandSettings(confirmation.executable) };

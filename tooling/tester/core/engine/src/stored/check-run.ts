@@ -208,7 +208,11 @@ export function checkRun(
   const mayBeAborted = unfinished === null && judged.valid === true && lacksMaelstromsResults(stored, log);
   const hasVerdict = unfinished === null && !dependsOnStart && !mayBeAborted;
   const valid = hasVerdict ? judged.valid : "unknown";
-  const datum = hasVerdict ? judged.datum : withUnknownVerdict(judged.datum);
+  // Lazy, because a copy of the datum computes its findings.
+  const getResults = lazily(() => {
+    const datum = hasVerdict ? judged.datum : withUnknownVerdict(judged.datum);
+    return stored.timed ? datum : withoutDurations(datum, config.workload);
+  });
   const { results } = stored;
   // The stored verdict follows either Maelstrom's rules or ours. Compare it with the new verdict that follows
   // the same rules.
@@ -286,7 +290,9 @@ export function checkRun(
     config: { ...config, assumed },
     valid,
     status: decideStoredStatus(valid, run, unfinished),
-    results: stored.timed ? datum : withoutDurations(datum, config.workload),
+    get results() {
+      return getResults();
+    },
     listAnomalies:
       stored.trace === null ? () => excuseMutedNodes(judged.listAnomalies()) : judged.listAnomalies,
     get findings() {

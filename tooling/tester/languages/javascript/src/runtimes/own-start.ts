@@ -9,8 +9,8 @@ import { displayPath } from "@gossip-glomers/host/files/display-path";
 import type { LocatedModule, StartProblem, TryStart } from "@gossip-glomers/host/runtime";
 import { hasExecuteBit, readHead } from "@gossip-glomers/trace/file-system";
 import { findAliasedImport } from "../build/find-alias.ts";
-import { findCompilerOutput } from "../compile/tsconfig.ts";
-import type { JavaScriptProgram } from "../run/program.ts";
+import { findCompilerOutput, findCompilerSettings } from "../compile/tsconfig.ts";
+import type { CompiledModule, JavaScriptProgram } from "../run/program.ts";
 import { isBuiltOnlyByTsc, namesToolBesideTsc } from "./build-tools.ts";
 import { findIntendedRuntime, SHEBANG_BYTES } from "./deno-and-bun.ts";
 
@@ -19,6 +19,9 @@ export const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
 
 const LOADER_FLAG = /(^|\s)(-r|--(import|require|(experimental-)?loader))\b/;
 
+/** The programs that Node has started without our launcher. They need no second trial. */
+const startedByNode = new WeakSet<JavaScriptProgram>();
+
 export async function findStartProblem(
   located: LocatedModule,
   program: JavaScriptProgram,
@@ -26,28 +29,71 @@ export async function findStartProblem(
   tryStart: TryStart,
 ): Promise<StartProblem | null> {
   const { path, subject } = located;
-  if (!hasTypeScript(program) || hasLoader(located) || (await findIntendedRuntime(path)) !== null)
-    return null;
-  const specifiers = program.modules.flatMap(({ imports, requires }) => [
-    ...imports.keys(),
-    ...requires.keys(),
-  ]);
-  if (namesToolBesideTsc(path, specifiers)) return null;
-
-  const output = findCompilerOutput(path);
-  // Skip the trial start if the project has a build step. The shebang is then meant for the build output, not
-  // the source.
-  const hasBuild = subject.build !== undefined || output === "in a folder";
-  if (!hasBuild && startsItselfWithNode(path)) {
-    const { args, env = {} } = subject;
-    const log = await tryStart({ file: process.execPath, args: [path, ...args], env });
+  if (!(await hasOnlyNodeAndTsc(located, program))) return null;
+  if (isMeantToStartItself(located)) {
+    const log = await tryWithNode(located, program, tryStart);
     const error = log && findLoggedError(log);
     if (error) return { kind: "refusal", file: displayPath(path, directory), error: error.message };
   }
 
   const alias = await findAliasedImport(program, directory);
-  const isLeftAsWritten = alias !== null && isBuiltOnlyByTsc(path, directory, output, subject.build);
+  if (alias === null) return null;
+  const isLeftAsWritten = isBuiltOnlyByTsc(path, directory, findCompilerOutput(path), subject.build);
   return isLeftAsWritten ? { kind: "alias", ...alias } : null;
+}
+
+/**
+ * Whether a TypeScript program's processes can do without our launcher. Maelstrom would then run it with Node's
+ * own type stripping, which also starts sooner.
+ */
+export async function runsWithoutLauncher(
+  located: LocatedModule,
+  program: JavaScriptProgram,
+  tryStart: TryStart,
+): Promise<boolean> {
+  const { path } = located;
+  if (!isMeantToStartItself(located) || !(await hasOnlyNodeAndTsc(located, program))) return false;
+  // The trial shows neither a module that loads later, nor class fields that `tsc` would compile differently.
+  if (program.modules.some(mayLoadLater)) return false;
+  if (!findCompilerSettings(path, path).useDefineForClassFields) return false;
+  if ((await tryWithNode(located, program, tryStart)) !== null) return false;
+  startedByNode.add(program);
+  return true;
+}
+
+/** Whether the program is in TypeScript, and nothing points to a loader, a bundler or another runtime. */
+async function hasOnlyNodeAndTsc(located: LocatedModule, program: JavaScriptProgram): Promise<boolean> {
+  const { path } = located;
+  if (!hasTypeScript(program) || hasLoader(located)) return false;
+  if ((await findIntendedRuntime(path)) !== null) return false;
+  const specifiers = program.modules.flatMap(({ imports, requires }) => [
+    ...imports.keys(),
+    ...requires.keys(),
+  ]);
+  return !namesToolBesideTsc(path, specifiers);
+}
+
+/** If the project has a build step, the shebang is meant for the build's output, and not for the source. */
+function isMeantToStartItself({ path, subject }: LocatedModule): boolean {
+  if (!PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES)) || !hasExecuteBit(path)) return false;
+  return subject.build === undefined && findCompilerOutput(path) !== "in a folder";
+}
+
+/** Returns the node's log if Node cannot start the program. */
+async function tryWithNode(
+  { path, subject: { args, env = {} } }: LocatedModule,
+  program: JavaScriptProgram,
+  tryStart: TryStart,
+): Promise<readonly string[] | null> {
+  if (startedByNode.has(program)) return null;
+  return tryStart({ file: process.execPath, args: [path, ...args], env });
+}
+
+function mayLoadLater(module: CompiledModule): boolean {
+  const { isDependency, imports, staticImports, requires, mayComputeSpecifier } = module;
+  if (isDependency) return false;
+  const hasDynamicImport = imports.keys().some((specifier) => !staticImports.includes(specifier));
+  return hasDynamicImport || requires.size > 0 || mayComputeSpecifier === true;
 }
 
 export function hasTypeScript({ modules }: Pick<JavaScriptProgram, "modules">): boolean {
@@ -56,8 +102,4 @@ export function hasTypeScript({ modules }: Pick<JavaScriptProgram, "modules">): 
 
 export function hasLoader({ subject }: LocatedModule): boolean {
   return LOADER_FLAG.test(expandIfSet(subject.env?.NODE_OPTIONS ?? process.env.NODE_OPTIONS ?? ""));
-}
-
-function startsItselfWithNode(path: string): boolean {
-  return PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES)) && hasExecuteBit(path);
 }

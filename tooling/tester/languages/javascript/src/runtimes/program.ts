@@ -18,6 +18,7 @@ import type {
   LocatedModule,
   ProcessFailure,
   Runtime,
+  TryStart,
 } from "@gossip-glomers/host/runtime";
 import { hasExecuteBit, readHead } from "@gossip-glomers/trace/file-system";
 import type { MainModule } from "../build/node-resolver.ts";
@@ -34,7 +35,7 @@ import {
   planOtherProcess,
   SHEBANG_BYTES,
 } from "./deno-and-bun.ts";
-import { findStartProblem, hasLoader, hasTypeScript, PLAIN_SHEBANG } from "./own-start.ts";
+import { findStartProblem, hasLoader, hasTypeScript, PLAIN_SHEBANG, runsWithoutLauncher } from "./own-start.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
 /**
@@ -157,26 +158,27 @@ async function buildProcess(located: LocatedModule, directory: string): Promise<
   if (otherRuntime !== null) return planOtherProcess(located, otherRuntime, directory);
   // Execute the file directly if possible, because its shebang may pass required flags to Node.
   const startsItself = !TYPESCRIPT.test(path) && hasShebang(path) && hasExecuteBit(path);
-  if (!startsItself) return startWithRunningNode(located, directory);
+  if (!startsItself) return startWithRunningNode(located, TYPESCRIPT.test(path), directory);
   return { ...subject, kind: "bin", file: toOperand(displayPath(path, directory)) };
 }
 
-function startWithRunningNode({ subject, path }: LocatedModule, directory: string): Subject {
+function startWithRunningNode({ subject, path }: LocatedModule, hasLauncher: boolean, directory: string): Subject {
   const file = toOperand(displayPath(path, directory));
-  return startWithNode(subject, TYPESCRIPT.test(path) ? [LAUNCHER, file] : [file], directory);
+  return startWithNode(subject, hasLauncher ? [LAUNCHER, file] : [file], directory);
 }
 
 async function planConfirmation(
   located: LocatedModule,
   program: JavaScriptProgram,
   directory: string,
+  tryStart: TryStart,
 ): Promise<Confirmation | null> {
   const { path } = located;
   const otherRuntime = await findIntendedRuntime(path);
   if (otherRuntime !== null) return planOtherConfirmation(located, otherRuntime, directory);
   if (hasShebang(path) && !PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES))) return null;
-  const subject = startWithRunningNode(located, directory);
-  const hasLauncher = TYPESCRIPT.test(path);
+  const hasLauncher = TYPESCRIPT.test(path) && !(await runsWithoutLauncher(located, program, tryStart));
+  const subject = startWithRunningNode(located, hasLauncher, directory);
   const { args, env = {} } = subject;
   return {
     subject,
