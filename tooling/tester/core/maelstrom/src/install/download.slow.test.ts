@@ -97,12 +97,9 @@ describe("an error names the host behind a redirect that", () => {
     ["refuses", sendStatus(403), "HOST answered 403; ", 1],
     ["stays busy", sendStatus(503), "HOST answered 503; ", 4],
     ["redirects to no URL", sendStatus(302, { location: "http://[bad" }), "HOST redirects to an address", 1],
-    [
-      "redirects forever",
-      sendStatus(302, { location: "/" }),
-      "the request to HOST failed (redirect count",
-      20,
-    ],
+    ["redirects forever", sendStatus(302, { location: "/" }), "HOST redirects without end", 19],
+    ["asks for a pause", sendStatus(429, { "retry-after": "60" }), "HOST answered 429; try again later", 1],
+    ["hangs up at once", (request) => request.socket.destroy(), "the connection to HOST broke off", 1],
     ["hangs up", sendAndDrop(archive, 70_000), "the connection to HOST broke off", 1],
   ])("%s", async (_, handler, problem, requestCount) => {
     const target = await serve(handler);
@@ -131,12 +128,12 @@ const stall: Handler = (_, response) => {
 };
 
 it.each([
-  ["before", () => {}],
-  ["after", stall],
-])("an error names the host that stalls %s the headers", async (_, handler) => {
+  ["before", () => {}, ".\nBehind a proxy"],
+  ["after", stall, "; try again"],
+])("an error names the host that stalls %s the headers", async (_, handler, advice) => {
   const site = await serve(handler);
   await expect(fetchFrom(site.url, { idleTimeoutMs: 300 })).rejects.toThrow(
-    `${site.host} sent nothing for 0.3 s.`,
+    `${site.host} sent nothing for 0.3 s${advice}`,
   );
 });
 
@@ -168,6 +165,29 @@ describe("a proxy", () => {
     const proxy = await serve(sendStatus(403));
     await fetchFrom(site.url, { env: { HTTP_PROXY: `http://${proxy.host}`, NO_PROXY: "other,127.0.0.1" } });
     expectComplete();
+  });
+
+  it("is not blamed for a host that bypasses it", async () => {
+    const host = await findClosedHost();
+    const site = await serve(sendStatus(403));
+    const env = { HTTP_PROXY: (await serve()).host, NO_PROXY: "127.0.0.1" };
+    await expect(fetchFrom(`http://${host}/`, { env })).rejects.toThrow(`ECONNREFUSED ${host}).\n`);
+    await expect(fetchFrom(site.url, { env })).rejects.toThrow(`fetched: ${site.host} answered 403`);
+  });
+
+  it("that stalls is named", async () => {
+    const proxy = await serve(() => {});
+    const settings = { env: { HTTP_PROXY: proxy.host }, idleTimeoutMs: 300 };
+    await expect(fetchFrom(`http://${await findClosedHost()}/`, settings)).rejects.toThrow(
+      `sent nothing for 0.3 s; check the proxy ${proxy.host}`,
+    );
+  });
+
+  it("is used only during the download", async () => {
+    const site = await serve(sendStatus(204));
+    const proxy = await serve(send(archive));
+    await fetchFrom(site.url, { env: { HTTP_PROXY: proxy.host } });
+    expect((await fetch(site.url)).status).toBe(204);
   });
 
   it.each([

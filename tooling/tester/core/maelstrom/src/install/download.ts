@@ -1,22 +1,34 @@
 /**
- * Downloads a file with undici, which follows redirects, applies the proxy variables and retries a busy
- * server. Node's own `fetch` uses a proxy only if the process was started with `--use-env-proxy`.
+ * Downloads a file with `fetch`.
  *
- * A release redirects to another host, which a firewall may block. So each error names the host that failed.
+ * A release redirects to another host, which a firewall may block. So we follow redirects ourselves, and each
+ * error names the host that failed.
  */
 import { createWriteStream } from "node:fs";
 import { unescape as percentDecode } from "node:querystring";
 import { pipeline } from "node:stream/promises";
-import { Agent, type Dispatcher, EnvHttpProxyAgent, fetch, Pool, RetryAgent } from "undici";
+import { setTimeout as sleep } from "node:timers/promises";
 import { officialReleases } from "../release.ts";
 import { errorCode, InstallError, type InstallObserver } from "./install-error.ts";
 import { installationVariable } from "./locate.ts";
+import { isHttp, openRoute } from "./proxy.ts";
 
 /** The environment variable with the URL of a mirror that replaces the official site. */
 export const mirrorVariable = "GLOMERS_MAELSTROM_MIRROR";
 
+const MAX_REDIRECTS = 20;
 const MAX_RETRIES = 3;
 const IDLE_TIMEOUT_MS = 60_000;
+const REDIRECT_STATUSES = [301, 302, 303, 307, 308];
+const BUSY_STATUSES = [429, 500, 502, 503, 504];
+
+const OTHER_SOURCE = "choose another source with --from";
+const PROXY_ADVICE = `allow that host in the proxy, or ${OTHER_SOURCE}`;
+const ALTERNATIVES = `
+Behind a proxy, set HTTPS_PROXY. Without a network, you have three options:
+  glomers maelstrom install --from FILE    the archive maelstrom.tar.bz2, downloaded elsewhere
+  ${mirrorVariable}=URL             a mirror of ${officialReleases}
+  ${installationVariable}=FOLDER                 an existing installation`;
 
 export interface DownloadContext {
   readonly env: NodeJS.ProcessEnv;
@@ -33,34 +45,59 @@ export interface DownloadContext {
  * @throws the system's error if `path` cannot be written
  */
 export async function download(url: URL, path: string, context: DownloadContext): Promise<void> {
-  const { env, observer, idleTimeoutMs = IDLE_TIMEOUT_MS, retryDelayMs = 500 } = context;
-  const failure = new AbortController();
-  const signal = AbortSignal.any([context.signal, failure.signal]);
-  const fail = (problem: string): void => failure.abort(createDownloadError(url, problem));
+  const { signal, retryDelayMs = 500 } = context;
   let target = url;
-  const idleTimer = setTimeout(
-    () => fail(`${target.host} sent nothing for ${idleTimeoutMs / 1000} s.${ALTERNATIVES}`),
-    idleTimeoutMs,
-  );
-  const dispatcher = new Agent({
-    // This is called for each host that the redirects lead to.
-    factory(origin) {
-      target = new URL(origin);
-      // Do not retry a broken connection, because `fetch` stalls on a body that undici has resumed.
-      const retries = { maxRetries: MAX_RETRIES, minTimeout: retryDelayMs, errorCodes: [] };
-      return new RetryAgent(createProxyAgent(target, env, fail), retries);
-    },
-  });
-  try {
-    const response = await fetch(redactUrl(url), { dispatcher, headers: createHeaders(url), signal });
-    if (!response.ok) {
-      const advice = "check the version, the mirror and any firewall, or choose another source with --from";
-      const answered = new URL(response.url);
-      // A forwarding proxy's own answer looks like the host's.
-      const proxy = answered.protocol === "http:" ? findProxy(answered, env) : null;
-      const sender = proxy === null ? answered.host : `${answered.host} or the proxy ${proxy.host}`;
-      throw createDownloadError(url, `${sender} answered ${response.status}; ${advice}`);
+  let redirectCount = 0;
+  let retryCount = 0;
+  while (true) {
+    const { response, sender } = await request(url, target, path, context);
+    const { ok, status, headers } = response;
+    if (ok) return;
+    const location = headers.get("location");
+    if (REDIRECT_STATUSES.includes(status) && location !== null) {
+      const next = URL.parse(location, target.href);
+      if (next === null || !isHttp(next))
+        throw createDownloadError(url, `${sender} redirects to an address that is not a URL; ${OTHER_SOURCE}`);
+      redirectCount += 1;
+      if (redirectCount === MAX_REDIRECTS)
+        throw createDownloadError(url, `${sender} redirects without end; ${OTHER_SOURCE}`);
+      target = next;
+    } else if (!BUSY_STATUSES.includes(status)) {
+      const advice = `check the version, the mirror and any firewall, or ${OTHER_SOURCE}`;
+      throw createDownloadError(url, `${sender} answered ${status}; ${advice}`);
+    } else if (retryCount === MAX_RETRIES || headers.has("retry-after")) {
+      // A server that names a time would refuse our retries too, because they come sooner.
+      throw createDownloadError(url, `${sender} answered ${status}; try again later, or ${OTHER_SOURCE}`);
+    } else {
+      await sleep(retryDelayMs * 2 ** retryCount, undefined, { signal });
+      retryCount += 1;
     }
+  }
+}
+
+/**
+ * Makes one request to `target`, and saves the body if the response is a success.
+ *
+ * @param url - the address at which the download began
+ */
+async function request(
+  url: URL,
+  target: URL,
+  path: string,
+  context: DownloadContext,
+): Promise<{ readonly response: Response; readonly sender: string }> {
+  const { env, observer, idleTimeoutMs = IDLE_TIMEOUT_MS } = context;
+  const { host } = target;
+  using route = openRoute(target, env);
+  const stall = new AbortController();
+  using idleTimer = setTimeout(() => stall.abort(), idleTimeoutMs);
+  const signal = AbortSignal.any([context.signal, stall.signal]);
+  const headers = createHeaders(url, target);
+  let hasAnswered = false;
+  try {
+    const response = await fetch(redactUrl(target), { headers, redirect: "manual", signal });
+    hasAnswered = true;
+    idleTimer.refresh();
     const total = Number(response.headers.get("content-length")) || null;
     async function* readBody(): AsyncIterable<Uint8Array> {
       let done = 0;
@@ -71,15 +108,21 @@ export async function download(url: URL, path: string, context: DownloadContext)
         yield chunk;
       }
     }
-    await pipeline(readBody, createWriteStream(path));
+    if (response.ok) await pipeline(readBody, createWriteStream(path));
+    else await response.body?.cancel();
+    // A forwarding proxy's own answer looks like the host's.
+    const isForwarded = route.proxy !== null && target.protocol === "http:";
+    return { response, sender: isForwarded ? `${host} or the proxy ${route.proxy}` : host };
   } catch (error) {
+    const retryAdvice = `try again, or ${OTHER_SOURCE}`;
+    if (stall.signal.aborted) {
+      const advice = hasAnswered ? `; ${retryAdvice}` : adviseOnReaching(route.proxy);
+      throw createDownloadError(url, `${host} sent nothing for ${idleTimeoutMs / 1000} s${advice}`);
+    }
     // `fetch` wraps every network failure in a TypeError.
     if (!(error instanceof TypeError)) throw error;
-    if (error.cause instanceof InstallError) throw error.cause;
-    throw createDownloadError(url, describeFailure(error, target, env));
-  } finally {
-    clearTimeout(idleTimer);
-    await dispatcher.destroy();
+    if (hasAnswered) throw createDownloadError(url, `the connection to ${host} broke off; ${retryAdvice}`);
+    throw createDownloadError(url, describeFailure(error, host, route.proxy));
   }
 }
 
@@ -88,70 +131,22 @@ export function redactUrl(url: URL): string {
   return url.href.replace(/^(\w+:\/\/)[^/@]*@/, "$1");
 }
 
-function createHeaders(url: URL): Record<string, string> {
+function createHeaders({ origin, username, password }: URL, target: URL): Record<string, string> {
   // The checksum is that of the published bytes, so they must not be re-encoded in transit.
   const headers = { "user-agent": "glomers", "accept-encoding": "identity" };
-  // `fetch` rejects credentials in a URL. It does not forward this header to another host.
-  const authorization = formatCredentials(url);
-  return authorization === null ? headers : { ...headers, authorization };
+  // `fetch` rejects credentials in a URL, so they become a header. Another origin must not see them.
+  if ((username === "" && password === "") || target.origin !== origin) return headers;
+  const credentials = Buffer.from(percentDecode(`${username}:${password}`)).toBase64();
+  return { ...headers, authorization: `Basic ${credentials}` };
 }
 
-function formatCredentials({ username, password }: URL): string | null {
-  if (username === "" && password === "") return null;
-  return `Basic ${Buffer.from(percentDecode(`${username}:${password}`)).toString("base64")}`;
-}
-
-/** Returns the proxy that the environment sets for a URL's scheme. undici does not know ALL_PROXY. */
-function findProxy({ protocol, host }: URL, env: NodeJS.ProcessEnv): URL | null {
-  const names = [`${protocol.replace(":", "")}_proxy`, "all_proxy"];
-  const name = names.flatMap((lower) => [lower, lower.toUpperCase()]).find((each) => env[each]);
-  if (name === undefined) return null;
-  const value = env[name] ?? "";
-  const address = value.includes("://") ? value : `http://${value}`;
-  if (/^https?:/.test(address) && URL.canParse(address)) return new URL(address);
-  throw new InstallError(
-    `${name}, the proxy for ${host}, does not have the form http://HOST:PORT; correct it, or unset it`,
-  );
-}
-
-function createProxyAgent(target: URL, env: NodeJS.ProcessEnv, fail: (problem: string) => void): Dispatcher {
-  const proxy = findProxy(target, env);
-  // undici sends a proxy's credentials only if they include a password.
-  const token = proxy && formatCredentials(proxy);
-  const noProxy = env.no_proxy || env.NO_PROXY || "";
-  // undici would reconnect without end to a proxy that hangs up instead of answering.
-  const clientFactory = (origin: URL, options: object): Dispatcher =>
-    new Pool(origin, options).on("disconnect", (_origin, _targets, { code }) => {
-      if (code !== "UND_ERR_SOCKET") return;
-      fail(`the proxy ${origin.host} closed the connection when asked for ${target.host}; ${PROXY_ADVICE}`);
-    });
-  // Plain HTTP is forwarded rather than tunnelled, because proxies usually allow tunnels only to port 443.
-  return new EnvHttpProxyAgent({
-    httpProxy: proxy?.href ?? "",
-    httpsProxy: proxy?.href ?? "",
-    ...(token !== null && { token }),
-    noProxy,
-    proxyTunnel: false,
-    clientFactory,
-  });
-}
-
-const PROXY_ADVICE = "allow that host in the proxy, or choose another source with --from";
-
-const ALTERNATIVES = `
-Behind a proxy, set HTTPS_PROXY. Without a network, you have three options:
-  glomers maelstrom install --from FILE    the archive maelstrom.tar.bz2, downloaded elsewhere
-  ${mirrorVariable}=URL             a mirror of ${officialReleases}
-  ${installationVariable}=FOLDER                 an existing installation`;
-
-/** undici reports a proxy's status only in the text of its error. */
+/** `fetch` reports a proxy's status only in the text of its error. */
 const PROXY_STATUS = /^Proxy .*\((\d{3})\)/;
 
-/** Says why a request to `target` failed, and what to do. */
-function describeFailure(error: Error, target: URL, env: NodeJS.ProcessEnv): string {
+/** Says why a request got no response, and what to do. */
+function describeFailure(error: Error, host: string, proxy: string | null): string {
   let cause = error;
   while (cause.cause instanceof Error) cause = cause.cause;
-  const { host } = target;
   const code = errorCode(cause);
   // When several addresses fail, Node throws an AggregateError with an empty message.
   const reason = cause.message.trim() || code;
@@ -161,24 +156,23 @@ function describeFailure(error: Error, target: URL, env: NodeJS.ProcessEnv): str
       proxyStatus === "407"
         ? "add the proxy's name and password, as in http://NAME:PASSWORD@HOST:PORT"
         : PROXY_ADVICE;
-    return `the proxy ${findProxy(target, env)?.host} answered ${proxyStatus} when asked for ${host}; ${advice}`;
+    return `the proxy ${proxy} answered ${proxyStatus} when asked for ${host}; ${advice}`;
   }
-  if (code === "ERR_INVALID_URL")
-    return `${host} redirects to an address that is not a URL; choose another source with --from`;
   if (/CERT|SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)|ALTNAME/.test(code)) {
     return (
       `the certificate of ${host} is not trusted (${reason}); if it is your organisation's own, ` +
-      "set NODE_EXTRA_CA_CERTS to the file with its CA certificate, or choose another source with --from"
+      `set NODE_EXTRA_CA_CERTS to the file with its CA certificate, or ${OTHER_SOURCE}`
     );
   }
-  if (code === "UND_ERR_SOCKET" || code === "ECONNRESET")
-    return `the connection to ${host} broke off; try again, or choose another source with --from`;
-  if (code === "UND_ERR_REQ_RETRY" && "statusCode" in cause)
-    return `${host} answered ${cause.statusCode}; try again later, or choose another source with --from`;
-  const proxy = findProxy(target, env);
-  if (proxy !== null)
-    return `the request to ${host} failed (${reason}); check the proxy ${proxy.host}, or choose another source with --from`;
-  return `the request to ${host} failed (${reason}).${ALTERNATIVES}`;
+  if (code !== "UND_ERR_SOCKET" && code !== "ECONNRESET")
+    return `the request to ${host} failed (${reason})${adviseOnReaching(proxy)}`;
+  if (proxy === null) return `the connection to ${host} broke off; try again, or ${OTHER_SOURCE}`;
+  return `the proxy ${proxy} closed the connection when asked for ${host}; ${PROXY_ADVICE}`;
+}
+
+/** Ends a sentence about a host that could not be reached. */
+function adviseOnReaching(proxy: string | null): string {
+  return proxy === null ? `.${ALTERNATIVES}` : `; check the proxy ${proxy}, or ${OTHER_SOURCE}`;
 }
 
 function createDownloadError(url: URL, problem: string): InstallError {

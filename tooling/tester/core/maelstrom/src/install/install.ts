@@ -28,6 +28,7 @@ import {
   selectVersion,
 } from "./locate.ts";
 import { LOCK_NAME, type LockOptions, STALE_LOCK_MS, withLock } from "./lock.ts";
+import { isHttp } from "./proxy.ts";
 
 export interface InstallRequest {
   readonly release: Release;
@@ -138,7 +139,7 @@ function resolveSource(
   const url = URL.canParse(text) ? new URL(text) : null;
   // A file URL with a host refers to another machine.
   if (url?.protocol === "file:" && url.host === "") return fileURLToPath(url);
-  if (url?.protocol === "http:" || url?.protocol === "https:") return url;
+  if (url !== null && isHttp(url)) return url;
   throw new InstallError(
     `${from === null ? `${mirrorVariable}=${mirror}` : `--from ${from}`} is no source; ` +
       "name a file, or an address that begins with https:, http: or file:",

@@ -1,0 +1,55 @@
+/** Sends `fetch` through the proxy that the environment names. Node applies `NO_PROXY`. */
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { setGlobalProxyFromEnv } from "node:http";
+import { InstallError } from "./install-error.ts";
+
+/** `fetch` announces each new connection on this channel. */
+const CONNECT_CHANNEL = "undici:client:beforeConnect";
+
+export interface Route extends Disposable {
+  /** The proxy's host, once `fetch` has tried to connect to it. Null for a direct request. */
+  readonly proxy: string | null;
+}
+
+/**
+ * Sets the proxy for one request, until the route is disposed of.
+ *
+ * @throws {InstallError} if the variable does not name an HTTP proxy
+ */
+export function openRoute(target: URL, env: NodeJS.ProcessEnv): Route {
+  const proxy = findProxy(target, env);
+  if (proxy === null) return { proxy: null, [Symbol.dispose]() {} };
+  const noProxy = env.no_proxy || env.NO_PROXY || "";
+  const restore = setGlobalProxyFromEnv({ HTTP_PROXY: proxy.href, HTTPS_PROXY: proxy.href, NO_PROXY: noProxy });
+  let isUsed = false;
+  const noteConnection = (message: unknown): void => {
+    isUsed ||= Object(message).connectParams.host === proxy.host;
+  };
+  subscribe(CONNECT_CHANNEL, noteConnection);
+  return {
+    get proxy() {
+      return isUsed ? proxy.host : null;
+    },
+    [Symbol.dispose]() {
+      unsubscribe(CONNECT_CHANNEL, noteConnection);
+      restore();
+    },
+  };
+}
+
+/** Returns the proxy for a URL's scheme. Like curl, and unlike Node, it accepts `ALL_PROXY` and a bare host. */
+function findProxy({ protocol, host }: URL, env: NodeJS.ProcessEnv): URL | null {
+  const names = [`${protocol.replace(":", "")}_proxy`, "all_proxy"];
+  const name = names.flatMap((lower) => [lower, lower.toUpperCase()]).find((each) => env[each]);
+  if (name === undefined) return null;
+  const value = env[name] ?? "";
+  const proxy = URL.parse(value.includes("://") ? value : `http://${value}`);
+  if (proxy !== null && isHttp(proxy)) return proxy;
+  throw new InstallError(
+    `${name}, the proxy for ${host}, does not have the form http://HOST:PORT; correct it, or unset it`,
+  );
+}
+
+export function isHttp({ protocol }: URL): boolean {
+  return protocol === "http:" || protocol === "https:";
+}
