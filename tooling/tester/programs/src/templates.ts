@@ -49,9 +49,8 @@ function scriptLanguage(
   };
 }
 
-// The `ts` template installs TypeScript 6, because version 7 cannot find packages under Yarn's Plug'n'Play.
-// The library template turns Plug'n'Play off. The `target` is a fixed year, so that `tsc` compiles decorators.
-const TYPESCRIPT_FILES = ["node.test.js", ".gitignore", "package.json", "tsconfig.json"];
+// The `target` in tsconfig.json is a fixed year, so that `tsc` compiles decorators.
+const TYPESCRIPT_FILES = ["node.test.js", ".gitignore", ".yarnrc.yml", "package.json", "tsconfig.json"];
 
 const GO_LIBRARY_FILES = ["node.go", "message.go", "errors.go", "kv.go", "every.go", "go.mod"].map(
   (name) => `maelstrom/${name}`,

@@ -172,7 +172,7 @@ function renderMaelstromSection(workload: WorkloadName): string {
   if (parts.length === 0) lines.push(buildMaelstromCommand(`-w ${workload} ${OPTIONS_WITHOUT_CHALLENGE}`));
   return `## On Maelstrom
 
-[Maelstrom](https://fly.io/dist-sys/1/), the challenges' official tester, starts each node from an executable file. Run this command in this folder, and again after each change. It writes \`${LIBRARY_BUILD_OUTPUT}\`, which runs on Node 26 or newer:
+[Maelstrom](https://fly.io/dist-sys/1/), the challenges' official tester, starts each node from an executable file. Run this command in this folder, and again after each change. It writes \`${LIBRARY_BUILD_OUTPUT}\`, which runs on Node 26.13 or newer:
 
     ${NPM_BUILD_COMMAND}
 

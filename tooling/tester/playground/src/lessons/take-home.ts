@@ -46,7 +46,7 @@ function createReadme(step: Step): string {
 
     glomers challenges ${step.id} --watch
 
-The README of the playground's repository says how to install \`glomers\`, which needs Node 26 or newer. This folder needs no
+The README of the playground's repository says how to install \`glomers\`, which needs Node 26.13 or newer. This folder needs no
 installation: the packages that the node imports are in \`vendor\`, and \`node_modules\` has a copy of them.
 
 You may also try the node on Maelstrom, the challenges' official tester, which needs a compiled program. With its folder for MAELSTROM, run:

@@ -17,8 +17,6 @@ export function adviseOnStartError(errno: number | null): Phrase {
 const CARRIAGE_RETURN_IN_SHEBANG = /\benv: \W?\w[\w.]*(\\r|\r|\n: No such file)/;
 const MISSING_INTERPRETER = /\benv: \W?([\w.-]+)\W?: No such file/;
 const UNKNOWN_TYPESCRIPT = /Unknown file extension "\.m?ts"/;
-/** Matches the syntax error from old Node.js versions that parse a `.ts` file as CommonJS. */
-const TYPESCRIPT_ON_OLD_NODE = /\.ts:\d+\n.*\n.*\n\nSyntaxError: [\s\S]*\nNode\.js v(1\d|2[01])\./;
 
 /**
  * Matches a shell error (`FILE: 3: ` or `FILE: line 3: `) in a non-shell script. This happens when the
@@ -44,8 +42,7 @@ export function adviseOnLaunch(stderr: readonly string[]): Phrase | null {
   const interpreter = MISSING_INTERPRETER.exec(text)?.[1];
   if (interpreter !== undefined) return phrase("advice-install-interpreter", { interpreter });
   if (SHELL_ERROR_IN_OTHER_LANGUAGE.test(text)) return phrase("advice-add-shebang");
-  if (UNKNOWN_TYPESCRIPT.test(text) || TYPESCRIPT_ON_OLD_NODE.test(text))
-    return phrase("advice-run-typescript");
+  if (UNKNOWN_TYPESCRIPT.test(text)) return phrase("advice-run-typescript");
   return null;
 }
 

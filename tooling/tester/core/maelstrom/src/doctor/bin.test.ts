@@ -118,16 +118,6 @@ describe("checkBin rejects a program that", () => {
     });
   });
 
-  it.each([
-    ["undefined\n", "failed"],
-    ["strip\n", "ok"],
-  ])("is TypeScript, unless Node supports it (feature %j: %s)", async (feature, state) => {
-    const files = { "/home/ada/bin.ts": "#!/usr/bin/env node\n" };
-    const programs = { "/usr/bin/env": "", "/usr/bin/node": feature };
-    const settings = { files, programs, executable: ["/home/ada/bin.ts"] };
-    expect(await checkBin("bin.ts", fakeMachine(settings))).toMatchObject({ state });
-  });
-
   it("has the wrong path for its interpreter, and reports the right one", async () => {
     expect((await check("#!/usr/local/bin/python3\n")).consequence).toBe(
       "python3 is at /usr/bin/python3: write #!/usr/bin/env python3",

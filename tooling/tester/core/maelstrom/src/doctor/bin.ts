@@ -126,15 +126,6 @@ async function checkShebang(path: string, text: string, machine: Machine): Promi
   const isMissingPath = isPath && !(await machine.isExecutable(resolve(machine.temporaryDirectory, program)));
   if (found === null || isMissingPath)
     return fail(`needs ${program}, which is not on the PATH`, `install ${program}, or change that line`);
-  // Only plain `node` is checked: with arguments such as `--import tsx`, an old Node runs TypeScript too.
-  if (argument === "node" && /\.m?ts$/.test(path)) {
-    const result = await machine.run(found, ["-p", "process.features.typescript"]);
-    if (!/^(strip|transform)/.test(result?.text ?? ""))
-      return failed("bin", {
-        what: `${found} cannot run TypeScript`,
-        consequence: "use Node 26 or newer, or compile it to JavaScript with tsc",
-      });
-  }
   return ok("bin", `${path}, run by ${found}`);
 }
 

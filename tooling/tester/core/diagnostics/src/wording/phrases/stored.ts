@@ -72,7 +72,7 @@ export const STORED_RUN_WORDING = {
   "advice-install-interpreter": (p: { interpreter: string }): string =>
     `The program's #! line names ${p.interpreter}, which is not on the PATH. Install it, or change that line.`,
   "advice-run-typescript":
-    "This version of Node.js cannot run TypeScript. Use 26 or newer, or compile the program with tsc.",
+    "This version of Node.js cannot run TypeScript. Use 26.13 or newer, or compile the program with tsc.",
   "too-few-clients": "It has too few clients for its workload.",
   "advice-double-concurrency":
     "Without -w, Maelstrom runs the workload lin-kv. If you meant another, name it with -w. For lin-kv, add --concurrency 2n.",
