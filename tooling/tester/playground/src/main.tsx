@@ -10,6 +10,7 @@
  * `worker/main.ts` confines.
  */
 import "./style.css";
+import { checkBrowser } from "@gossip-glomers/report/page";
 import { render } from "preact";
 import { App } from "./app/app.tsx";
 import { createDisplayedRun, type DisplayedRun, type PrecomputedRun } from "./app/displayed-run.ts";
@@ -45,4 +46,4 @@ async function start(root: HTMLElement): Promise<void> {
 }
 
 const root = document.getElementById("app");
-if (root !== null) void start(root);
+if (root !== null && checkBrowser(root)) void start(root);
