@@ -4,7 +4,7 @@
  * The order within the page is chosen for a quick first result: styles, fonts, the precomputed runs and the app
  * come first. The worker, the editor, the recorder and the take-home files follow as inert text (see `src/embedded.ts`).
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
@@ -82,7 +82,7 @@ function embed(id: string, text: string): string {
 
 function createContentSecurityPolicy(allowedScripts: readonly string[]): string {
   const hashes = allowedScripts.map(
-    (script) => `'sha256-${createHash("sha256").update(escapeScript(script)).digest("base64")}'`,
+    (script) => `'sha256-${hash("sha256", escapeScript(script), "base64")}'`,
   );
   return [
     // The worker inherits this policy, so the code that it evaluates cannot fetch anything.

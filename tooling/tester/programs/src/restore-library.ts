@@ -3,7 +3,7 @@
  * `vendor`, but Node.js, editors and our loaders look for them in `node_modules`.
  */
 
-import { cpSync, existsSync, lstatSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { cpSync, existsSync, lstatSync, mkdirSync, mkdtempDisposableSync, renameSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { readProgramFile } from "@gossip-glomers/host/files/read-sources";
 import { listAncestors } from "@gossip-glomers/trace/file-system";
@@ -46,13 +46,9 @@ function copyPackage(project: string, name: string): void {
   if (isLink(scope) || isLink(dirname(scope))) return;
   mkdirSync(scope, { recursive: true });
   // Copy and then rename, so that an interruption cannot leave a partial package.
-  const staging = mkdtempSync(join(scope, ".copy-"));
-  try {
-    cpSync(join(project, "vendor", name), join(staging, name), { recursive: true });
-    renameSync(join(staging, name), join(scope, name));
-  } finally {
-    rmSync(staging, { recursive: true, force: true });
-  }
+  using staging = mkdtempDisposableSync(join(scope, ".copy-"));
+  cpSync(join(project, "vendor", name), join(staging.path, name), { recursive: true });
+  renameSync(join(staging.path, name), join(scope, name));
 }
 
 function isLink(path: string): boolean {

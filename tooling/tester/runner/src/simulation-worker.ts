@@ -37,8 +37,7 @@ async function loadWorkload(
   { program, directory, callService }: JobContext<JobNote>,
 ): Promise<Workload> {
   if (options.workloadFile !== null && callService !== null) return connectWorkload(callService);
-  const workloads = workloadsByProgram.get(program) ?? new Map<string, Workload>();
-  workloadsByProgram.set(program, workloads);
+  const workloads = workloadsByProgram.getOrInsertComputed(program, () => new Map<string, Workload>());
   const reference = options.workloadFile ?? options.workload;
   const workload = workloads.get(reference) ?? (await resolveWorkload(reference, directory));
   workloads.set(reference, workload);

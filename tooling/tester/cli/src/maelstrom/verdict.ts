@@ -5,7 +5,7 @@ import { describeCrash } from "@gossip-glomers/engine/stored";
 import type { LaunchExit } from "@gossip-glomers/maelstrom";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { type Datum, type DatumRecord, isRecord, printEdn, type TestCrash } from "@gossip-glomers/trace";
-import picocolors from "picocolors";
+import { createStyle } from "@gossip-glomers/report/terminal";
 import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import type { Recheck } from "./recheck.ts";
 import type { MaelstromResult } from "./run-maelstrom.ts";
@@ -40,7 +40,7 @@ export function exitCodeForMaelstrom(exit: LaunchExit): ExitCode {
  * @param lastRun - null if Maelstrom stored no run
  */
 export function renderMaelstromVerdict(result: Ending, lastRun: Recheck | null, colours: boolean): string {
-  const { green, red, yellow } = picocolors.createColors(colours);
+  const { green, red, yellow } = createStyle(colours).palette;
   switch (readMaelstromVerdict(result.exit)) {
     case true:
       return `${green("VALID")}    Maelstrom's verdict is valid (exit code 0).`;

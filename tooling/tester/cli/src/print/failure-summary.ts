@@ -29,10 +29,9 @@ export function summarizeFailures(root: string, directory: string): readonly str
     const record = readFailureRecord(folder);
     if (record === null) continue;
     const title = formatTitle(record);
-    const group = groups.get(title) ?? [];
+    const group = groups.getOrInsertComputed(title, () => []);
     const command = updateCommand(record.again, folder);
     group.push({ ...record, command, folder: relative(directory, folder) });
-    groups.set(title, group);
   }
   return [...groups].map(([title, failures]) => formatGroup(title, failures));
 }

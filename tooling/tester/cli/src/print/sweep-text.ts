@@ -10,7 +10,7 @@ import {
 } from "@gossip-glomers/report/terminal";
 import type { SettingRecord } from "@gossip-glomers/runner/sweep/network-survival";
 import type { SweepWarning, Tally } from "@gossip-glomers/runner/sweep/tally";
-import picocolors from "picocolors";
+import { createStyle } from "@gossip-glomers/report/terminal";
 
 /** Formats the progress line: `312 of 2000 seeds   18.2 runs/s   311 valid, 1 invalid, 0 unknown` */
 export function sweepProgressLine({ runs, countsText }: Tally, seeds: number, elapsedMs: number): string {
@@ -88,7 +88,7 @@ function formatHours(hours: number): string {
 }
 
 export function sweepSummary(tally: Tally, elapsedMs: number, colours: boolean): string {
-  const colors = picocolors.createColors(colours);
+  const colors = createStyle(colours).palette;
   const counts = tally.failures > 0 ? colors.red(tally.countsText) : colors.green(tally.countsText);
   const time = `${(elapsedMs / 1000).toFixed(1)} s`;
   const virtual = `${formatHours(tally.virtualHours)} simulated`;

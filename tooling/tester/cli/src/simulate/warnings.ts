@@ -41,9 +41,8 @@ export class WarningLog {
 
   add(warnings: readonly RunWarning[], seed: number): void {
     for (const first of warnings) {
-      const warning = this.#warnings.get(first.key) ?? { first, seeds: new Set() };
+      const warning = this.#warnings.getOrInsertComputed(first.key, () => ({ first, seeds: new Set() }));
       warning.seeds.add(seed);
-      this.#warnings.set(first.key, warning);
     }
   }
 

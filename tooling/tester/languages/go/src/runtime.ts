@@ -1,5 +1,5 @@
 /** A Go program is compiled to WebAssembly for virtual time, and to a native executable for real time. */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { InvalidValue, type Subject, shellQuote } from "@gossip-glomers/engine";
@@ -60,7 +60,7 @@ async function build({ subject, path, signal }: LocatedModule, options: BuildOpt
 }
 
 async function buildProcess({ subject, path, signal }: LocatedModule, directory: string): Promise<Subject> {
-  const key = createHash("sha256").update(path).digest("hex").slice(0, 12);
+  const key = hash("sha256", path).slice(0, 12);
   const executable = join(findCacheFolder("programs"), key);
   const built = await buildNativeProgram(path, executable, signal).catch((error: unknown) => {
     if (!(error instanceof InvalidValue)) throw error;

@@ -110,7 +110,7 @@ function createLabels(series: ValueSeries, readsByNode: ReadonlyMap<string, read
   const nodesByLastValue = new Map<number, readonly string[]>();
   for (const [node, reads] of readsByNode) {
     const value = getLastValue(reads);
-    nodesByLastValue.set(value, [...(nodesByLastValue.get(value) ?? []), node]);
+    nodesByLastValue.getOrInsertComputed(value, () => []).push(node);
   }
   const writesName = series.key === null ? "sum of adds" : "last write";
   const labels = [{ name: writesName, value: getLastValue(series.writes), color: "var(--soft)" }];

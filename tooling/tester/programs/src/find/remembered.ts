@@ -4,7 +4,7 @@
  * The saved commands later run without confirmation, so we store them in the user's state directory (XDG Base
  * Directory Specification). If they were stored in the project, a cloned repository could supply its own.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { mkdirSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, isAbsolute, join, resolve } from "node:path";
@@ -88,7 +88,7 @@ export function locateRecord({ directory, env }: Place): string {
   // Ignore a relative path, as the specification requires. It would point into the working directory.
   const configured = env.XDG_STATE_HOME ?? "";
   const state = isAbsolute(configured) ? configured : join(homedir(), ".local", "state");
-  const name = createHash("sha256").update(directory).digest("hex");
+  const name = hash("sha256", directory);
   return join(state, "glomers", "programs", `${name}.json`);
 }
 

@@ -26,10 +26,7 @@ export function runBeside<Run>(
 ): BackgroundRun<Run> {
   const cancellation = new AbortController();
   let isDecided = false;
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   let running: Promise<Run> | null = null;
 
   async function beforeJudging() {

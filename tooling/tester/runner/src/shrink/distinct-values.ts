@@ -33,8 +33,7 @@ export function withDistinctValues(options: TestOptions): TestOptions {
   const oldValues: number[] = [];
   const rename: Rename = (value, owner) => {
     const name = `${owner} ${value}`;
-    const index = indices.get(name) ?? oldValues.push(value) - 1;
-    indices.set(name, index);
+    const index = indices.getOrInsertComputed(name, () => oldValues.push(value) - 1);
     if (!isCounter) return VALUE_STEP * (index + 1);
     return value < 0 ? -(2 ** index) : 2 ** index;
   };

@@ -27,9 +27,7 @@ export class Tally {
     this.#virtualTime += duration;
     if (status !== "valid") return;
     for (const [name, value] of figures) {
-      const values = this.#figures.get(name);
-      if (values === undefined) this.#figures.set(name, [value]);
-      else values.push(value);
+      this.#figures.getOrInsertComputed(name, () => []).push(value);
     }
   }
 

@@ -8,7 +8,6 @@ import {
   renderCommand,
   wrapText,
 } from "@gossip-glomers/report/terminal";
-import picocolors from "picocolors";
 import { getCommandColumns } from "../../terminal/command-layout.ts";
 import type { Output } from "../../terminal/context.ts";
 import { listUnassigned, type ProgramTable } from "../assign/assign-programs.ts";
@@ -37,7 +36,7 @@ export function renderVerdicts(
   { hasNotes }: { readonly hasNotes: boolean },
   { colours, columns }: Pick<Output, "colours" | "columns">,
 ): string {
-  const { green, red, yellow, dim } = picocolors.createColors(colours);
+  const { green, red, yellow, dim } = createStyle(colours).palette;
   const listIds = (outcome: PartSummary["outcome"]): readonly string[] =>
     results.filter((result) => result.outcome === outcome).map(({ part }) => part.id);
   const listUnassignedIds = (gap: Gap): readonly string[] =>
@@ -85,7 +84,7 @@ export function listNotes(results: readonly PartSummary[]): readonly string[] {
     if (!("notes" in result)) continue;
     const unjudged = result.judgement.unjudged.map((reason) => `not judged: ${reason}`);
     for (const note of [...unjudged, ...result.screen.notes])
-      idsByNote.set(note, [...(idsByNote.get(note) ?? []), result.part.id]);
+      idsByNote.getOrInsertComputed(note, () => []).push(result.part.id);
   }
   return [...idsByNote].map(([note, ids]) => `${ids.join(" ")} passed; ${note}`);
 }

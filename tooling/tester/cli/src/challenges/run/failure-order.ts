@@ -15,12 +15,9 @@ export class FailureOrder {
    * calls.
    */
   start(id: string): (hasFailed: boolean) => void {
-    let settle = (_hasFailed: boolean): void => {};
-    const outcome = new Promise<boolean>((resolve) => {
-      settle = resolve;
-    });
-    this.#failures.set(id, outcome);
-    return settle;
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    this.#failures.set(id, promise);
+    return resolve;
   }
 
   /**

@@ -12,7 +12,7 @@ import {
 import { listNodes } from "@gossip-glomers/runner/parts/part-options";
 import type { PartContext } from "@gossip-glomers/runner/parts/task";
 import { Semaphore } from "@gossip-glomers/runner/run/semaphore";
-import picocolors from "picocolors";
+import { createStyle } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../terminal/context.ts";
 import type { DecidedPart, Decision, PartResult, PartResults, TimedResult } from "../part-result.ts";
 import { OrderedPrinter } from "./ordered-printer.ts";
@@ -71,7 +71,7 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
   run: (task: Task, slot: PartSlot) => Promise<PartResult>,
 ): Promise<PartResults> {
   const results = new Map<string, TimedResult>();
-  const { green, red, yellow } = picocolors.createColors(output.colours);
+  const { green, red, yellow } = createStyle(output.colours).palette;
   const board = new StatusBoard(output, () =>
     tasks.length > 1 ? [`${results.size} of ${tasks.length} finished`] : [],
   );

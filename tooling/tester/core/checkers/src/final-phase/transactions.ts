@@ -77,8 +77,7 @@ export function findDivergedKeys(history: readonly Operation[]): readonly Diverg
     for (const step of listSteps(call.completion, "read")) {
       const identity = identityOf(step.key);
       const read = { ...call, ...step };
-      const first = firstReads.get(identity) ?? read;
-      firstReads.set(identity, first);
+      const first = firstReads.getOrInsert(identity, read);
       if (divergences.has(identity) || isSameDatum(elementsOf(first.value), elementsOf(read.value))) continue;
       divergences.set(identity, {
         key: step.key,

@@ -18,11 +18,7 @@ export function collectKeys(completions: readonly Operation[]): IdentifyKey {
   const keysByName = new Map<Identity, Identity>();
   function identifyKey(key: Datum): Identity {
     const name = nameKey(key);
-    const known = keysByName.get(name);
-    if (known !== undefined) return known;
-    const identity = identityOf(key);
-    keysByName.set(name, identity);
-    return identity;
+    return keysByName.getOrInsertComputed(name, () => identityOf(key));
   }
   for (const operation of completions) addSentKeys(operation, identifyKey);
   return identifyKey;

@@ -24,8 +24,7 @@ export function findRefutedOp<Op>({ completed, indeterminate }: EncodedHistory<O
   // latest completion time.
   const lastWriteEnd = new Map<number, RunningMaximum>();
   for (const { written, invokedAt, completedAt } of writes) {
-    const ends = lastWriteEnd.get(written) ?? new RunningMaximum();
-    lastWriteEnd.set(written, ends);
+    const ends = lastWriteEnd.getOrInsertComputed(written, () => new RunningMaximum());
     ends.add(invokedAt, completedAt);
   }
   // `lastWriteStart.before(t)` looks at the writes that completed before time t. It returns their latest

@@ -31,11 +31,7 @@ export function checkStats(run: Run, isAnswer?: (completion: Operation) => boole
   for (const operation of run.history) {
     const { type, process, f } = operation;
     if (type === "invoke" || process === "nemesis") continue;
-    let tally = byFunction.get(f);
-    if (tally === undefined) {
-      tally = { ok: 0, fail: 0, info: 0, first: operation };
-      byFunction.set(f, tally);
-    }
+    const tally = byFunction.getOrInsertComputed(f, () => ({ ok: 0, fail: 0, info: 0, first: operation }));
     tally[type]++;
     total[type]++;
     if (type === "ok" || isAnswer?.(operation) === true) succeeded.add(f);

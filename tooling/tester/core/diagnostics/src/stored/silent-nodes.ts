@@ -64,9 +64,8 @@ function findFinalSilences(
     if (event.type === "send" && !isClient(src)) {
       silences.set(src, { since: messages?.get(id)?.at ?? event.time, unanswered: [] });
     } else if (event.type === "recv" && isClient(src)) {
-      const silence = silences.get(dest) ?? { since: null, unanswered: [] };
+      const silence = silences.getOrInsertComputed(dest, () => ({ since: null, unanswered: [] }));
       silence.unanswered.push(event);
-      silences.set(dest, silence);
     }
   }
   return silences;

@@ -145,9 +145,7 @@ export class BudgetMeter {
 
   #getTrafficAt(at: Nanoseconds): Traffic {
     const second = Math.floor(at / seconds(1));
-    const traffic = this.#trafficBySecond.get(second) ?? createTraffic();
-    this.#trafficBySecond.set(second, traffic);
-    return traffic;
+    return this.#trafficBySecond.getOrInsertComputed(second, createTraffic);
   }
 
   /** @param now - the virtual time in seconds. The methods below use the same unit. */

@@ -1,5 +1,5 @@
 /** Renders a self-contained HTML document. Its content security policy allows only its own scripts. */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { assets, fontFaces } from "./assets.ts";
 
 export interface DocumentOptions {
@@ -34,7 +34,7 @@ export function renderDocument(options: DocumentOptions): string {
 }
 
 function hashScript(script: string): string {
-  return `'sha256-${createHash("sha256").update(script).digest("base64")}'`;
+  return `'sha256-${hash("sha256", script, "base64")}'`;
 }
 
 /** Escapes text for the content of an element, or for an attribute in double quotes. */

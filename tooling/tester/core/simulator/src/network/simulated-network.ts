@@ -283,9 +283,8 @@ export class SimulatedNetwork {
   /** Makes `dest` drop messages from `sources`, in addition to the links that are already blocked. */
   block(dest: string, sources: Iterable<string>, cause: BlockCause = "partition"): void {
     const blockedLinks = this.#blockedLinks[cause];
-    const blocked = blockedLinks.get(dest) ?? new Set<string>();
+    const blocked = blockedLinks.getOrInsertComputed(dest, () => new Set<string>());
     for (const source of sources) blocked.add(source);
-    blockedLinks.set(dest, blocked);
   }
 
   /** Unblocks all links that were blocked for `cause`. */

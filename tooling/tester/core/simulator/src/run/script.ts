@@ -164,9 +164,8 @@ function toGrudge(partitions: readonly ScriptedFault[], nodes: readonly string[]
   const grudge = new Map<string, Set<string>>();
   for (const { targets } of partitions) {
     for (const [src, dest] of expandToLinks(targets, nodes)) {
-      const sources = grudge.get(dest) ?? new Set();
+      const sources = grudge.getOrInsertComputed(dest, () => new Set());
       sources.add(src);
-      grudge.set(dest, sources);
     }
   }
   return grudge;

@@ -10,7 +10,7 @@ export function createMask(secrets: readonly Secret[]): (text: string) => string
   for (const { name, value } of secrets) {
     for (const form of listPrintedForms(value)) {
       const initial = form.charAt(0);
-      formsByInitial.set(initial, [...(formsByInitial.get(initial) ?? []), { name, value: form }]);
+      formsByInitial.getOrInsertComputed(initial, () => []).push({ name, value: form });
     }
   }
   return (text) => {

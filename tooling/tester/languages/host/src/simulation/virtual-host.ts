@@ -169,9 +169,7 @@ export class VirtualHost implements Host {
   #getDisk(node: string): MemoryDisk {
     const { clock, wallClocks } = this.#machine;
     const readClockMs = (): number => toUnixMs(toWallTime(wallClocks.get(node), clock.now()));
-    const disk = this.#disks.get(node) ?? new MemoryDisk(readClockMs, undefined, this.#options.machineView);
-    this.#disks.set(node, disk);
-    return disk;
+    return this.#disks.getOrInsertComputed(node, () => new MemoryDisk(readClockMs, undefined, this.#options.machineView));
   }
 }
 

@@ -2,7 +2,7 @@
  * Runs the TypeScript compiler on one file, and caches the result on disk. Without the cache, every process
  * in a real-time run would spend over half a second loading the compiler.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename } from "node:path";
@@ -28,7 +28,7 @@ export function transpile(text: string, path: string, settings: CompilerSettings
   const fileName = basename(path);
   const { size, mtimeMs } = statSync(COMPILER_PATH);
   const inputs = JSON.stringify([size, mtimeMs, options, fileName, text]);
-  const key = createHash("sha256").update(inputs).digest("hex");
+  const key = hash("sha256", inputs);
   const cache = new BuildCache(findCacheFolder("typescript"), CACHE_CAPACITY_BYTES);
   const cached = parseEntry(cache.read(key));
   if (cached !== null) return cached;

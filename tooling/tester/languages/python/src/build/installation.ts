@@ -1,5 +1,5 @@
 /** Detects changes to a Python installation, which invalidate anything it has loaded or compiled. */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { join } from "node:path";
 import { listNames, statIfPresent } from "@gossip-glomers/trace/file-system";
 
@@ -24,7 +24,7 @@ export function digestInstallation({
 }: Installation): string {
   const paths = [executable, ...moduleFiles, ...searchPath.flatMap(listEntries)];
   const description = JSON.stringify([environment, paths.map(stampFile)]);
-  return createHash("sha256").update(description).digest("hex");
+  return hash("sha256", description);
 }
 
 /** Lists `path` and its children. Returns only `path` for a zip file or a missing directory. */

@@ -6,8 +6,8 @@
  * The hooks depend on two LLVM passes that Rust does not officially support, so they have their own
  * self-test. A compiler that fails only that test still gets virtual time, without the hooks.
  */
-import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { hash } from "node:crypto";
+import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { BuildCache, findCacheFolder } from "@gossip-glomers/host/build/build-cache";
 import { hashFolder } from "@gossip-glomers/host/files/read-sources";
@@ -65,7 +65,7 @@ async function compile(
 ): Promise<string> {
   const flags = listArguments("").filter((argument) => !argument.startsWith(SHIM_FOLDER));
   const inputs = JSON.stringify([description, flags, hashFolder(SHIM_FOLDER)]);
-  const key = createHash("sha256").update(inputs).digest("hex").slice(0, 32);
+  const key = hash("sha256", inputs).slice(0, 32);
   const path = join(findCacheFolder("rust"), "shims", `${key}.${extension}`);
   if (existsSync(path)) return path;
   await withScratchFolder(async (scratch) => {
@@ -104,12 +104,8 @@ function runSelfTest(
 async function withScratchFolder<Result>(use: (folder: string) => Promise<Result>): Promise<Result> {
   const parent = join(findCacheFolder("rust"), "shims");
   mkdirSync(parent, { recursive: true });
-  const folder = mkdtempSync(join(parent, "partial-"));
-  try {
-    return await use(folder);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(parent, "partial-"));
+  return await use(folder.path);
 }
 
 function summarize(error: unknown): string {

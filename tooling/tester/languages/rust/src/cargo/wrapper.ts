@@ -4,7 +4,7 @@
  * gets hooks, because it is compiled as part of the workspace's crates.
  */
 
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
@@ -27,7 +27,7 @@ export function writeWrapper(
   const words = [...(owners === "" ? [] : [quote(owners)]), '"$@"', ...flags.map(quote)];
   // Use bash, because dash drops variables with a hyphen or dot in their name, which `env!` may read.
   const script = `#!/usr/bin/env bash\nexec ${words.join(" ")}\n`;
-  const key = createHash("sha256").update(script).digest("hex").slice(0, 12);
+  const key = hash("sha256", script).slice(0, 12);
   const path = join(locateTargetFolder(binary), `rustc-wrapper-${key}`);
   if (!existsSync(path)) writeAtomically(path, script, 0o755);
   return path;

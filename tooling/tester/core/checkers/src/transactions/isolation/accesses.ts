@@ -89,11 +89,7 @@ export function indexAccesses(
   let writeCount = 0;
 
   function index(transaction: Transaction, step: MicroOperation): Read | Write {
-    let key = keys.get(step.keyIdentity);
-    if (key === undefined) {
-      key = new Key(keys.size, step.key);
-      keys.set(step.keyIdentity, key);
-    }
+    const key = keys.getOrInsertComputed(step.keyIdentity, () => new Key(keys.size, step.key));
     const lastWrite = key.writes.at(-1);
     const ownWrite = lastWrite?.transaction === transaction ? lastWrite : null;
     if (!isWrite(step)) return { kind: "read", transaction, step, key, ownWrite, source: null };

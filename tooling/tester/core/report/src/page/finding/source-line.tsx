@@ -28,8 +28,7 @@ export function SourceLine({ code, location: { file, line }, indent }: Props): J
   const source = code.sources.find((candidate) => candidate.file === file);
   let tokens: readonly Token[] = [{ text: listSourceLines(code, file)[line - 1] ?? "", className: "" }];
   if (highlight !== null && source !== undefined) {
-    const lines = tokensBySource.get(source) ?? highlight(source);
-    tokensBySource.set(source, lines);
+    const lines = tokensBySource.getOrInsertComputed(source, () => highlight(source));
     tokens = lines[line - 1] ?? [];
   }
   return (

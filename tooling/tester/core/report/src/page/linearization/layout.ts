@@ -120,7 +120,7 @@ function placeEvents(
   const eventsAboveLine = new Map<number, number[]>();
   for (const index of events.sort((a, b) => a - b)) {
     const line = countBefore(lines, ({ position }) => position, index);
-    eventsAboveLine.set(line, [...(eventsAboveLine.get(line) ?? []), index]);
+    eventsAboveLine.getOrInsertComputed(line, () => []).push(index);
   }
   const heights = new Map<number, number>();
   for (const [line, indices] of eventsAboveLine) {

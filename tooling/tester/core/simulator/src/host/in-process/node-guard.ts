@@ -163,9 +163,7 @@ function redirectExports(
 }
 
 function getModules(globals: SimulatedGlobals): SimulatedModules {
-  const modules = modulesByGlobals.get(globals) ?? simulatedModules(globals, Buffer.alloc);
-  modulesByGlobals.set(globals, modules);
-  return modules;
+  return modulesByGlobals.getOrInsertComputed(globals, () => simulatedModules(globals, Buffer.alloc));
 }
 
 /**
