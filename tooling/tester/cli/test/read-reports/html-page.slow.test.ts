@@ -168,6 +168,14 @@ function overflowsHorizontally(): Promise<boolean> {
 }
 
 describe.runIf(hasBrowser)("the page", () => {
+  it("keeps its headline in an old browser, and says which versions it needs", async () => {
+    const tab = await page.context().newPage();
+    await tab.addInitScript(() => Reflect.deleteProperty(Map.prototype, "getOrInsertComputed"));
+    await tab.goto(savePage(renderRunPage(folder, await runUniqueIds(2))));
+    expect(await tab.locator("#page").innerText()).toMatch(/Duplicate ID.*needs a newer browser/s);
+    await tab.close();
+  });
+
   it("of a model's failure shows the order that leads to it, with the clients' values as text", async () => {
     const markup = "<img src=x>";
     const puts = Array.from({ length: 30 }, (_, number) => ["put", `${markup}${number}`]);

@@ -1,6 +1,4 @@
 /** A TypeScript program gets its process run, whether or not Node can run it without our launcher. */
-import { chmodSync } from "node:fs";
-import { join } from "node:path";
 import { expect, it } from "vitest";
 import { createFolder, ECHO, glomers } from "../utils/built-cli.ts";
 
@@ -20,7 +18,6 @@ it.each([
   ["an alias", 'import "@/lib.ts";', true],
 ])("the process run finds the bug of an executable file with %s", (_, code, hasLauncher) => {
   const folder = createFolder({ ...FILES, "echo.ts": `#!/usr/bin/env node\n${code}\n${WRONG_AS_PROCESS}` });
-  chmodSync(join(folder, "echo.ts"), 0o755);
   const { out } = glomers(folder, "challenges 1 --module echo.ts --seed 1 --json");
   const [{ verdict, findings, again }] = JSON.parse(out).tests;
   expect(verdict).toBe("failed");

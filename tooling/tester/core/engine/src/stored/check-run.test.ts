@@ -24,6 +24,11 @@ function headlineIds({ findings }: CheckedRun): readonly string[] {
   return findings.map(({ story }) => story.phrases.headline.id);
 }
 
+test("the results of a history without times include its findings", () => {
+  const checked = check([call("write", "1"), call("read", "nil", "2")]);
+  expect(checked.results).toMatchObject({ "valid?": false, findings: expect.any(Array) });
+});
+
 describe("a history whose registers seem to start at 0", () => {
   const register = [call("read", "nil", "0"), call("cas", "[0 3]"), call("read", "nil", "3")];
 
