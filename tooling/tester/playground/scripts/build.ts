@@ -81,9 +81,7 @@ function embed(id: string, text: string): string {
 }
 
 function createContentSecurityPolicy(allowedScripts: readonly string[]): string {
-  const hashes = allowedScripts.map(
-    (script) => `'sha256-${hash("sha256", escapeScript(script), "base64")}'`,
-  );
+  const hashes = allowedScripts.map((script) => `'sha256-${hash("sha256", escapeScript(script), "base64")}'`);
   return [
     // The worker inherits this policy, so the code that it evaluates cannot fetch anything.
     "default-src 'none'",

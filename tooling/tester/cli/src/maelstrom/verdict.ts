@@ -3,9 +3,9 @@
 import type { Validity } from "@gossip-glomers/checkers";
 import { describeCrash } from "@gossip-glomers/engine/stored";
 import type { LaunchExit } from "@gossip-glomers/maelstrom";
+import { createStyle } from "@gossip-glomers/report/terminal";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { type Datum, type DatumRecord, isRecord, printEdn, type TestCrash } from "@gossip-glomers/trace";
-import { createStyle } from "@gossip-glomers/report/terminal";
 import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import type { Recheck } from "./recheck.ts";
 import type { MaelstromResult } from "./run-maelstrom.ts";

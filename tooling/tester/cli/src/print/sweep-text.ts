@@ -3,6 +3,7 @@ import type { RunOutcome } from "@gossip-glomers/engine";
 import { pluralize } from "@gossip-glomers/report";
 import {
   alignColumns,
+  createStyle,
   escapeControls,
   renderDate,
   renderRunLocation,
@@ -10,7 +11,6 @@ import {
 } from "@gossip-glomers/report/terminal";
 import type { SettingRecord } from "@gossip-glomers/runner/sweep/network-survival";
 import type { SweepWarning, Tally } from "@gossip-glomers/runner/sweep/tally";
-import { createStyle } from "@gossip-glomers/report/terminal";
 
 /** Formats the progress line: `312 of 2000 seeds   18.2 runs/s   311 valid, 1 invalid, 0 unknown` */
 export function sweepProgressLine({ runs, countsText }: Tally, seeds: number, elapsedMs: number): string {

@@ -27,12 +27,15 @@ import { server } from "./shared.mjs";
 runServer(server);`,
 };
 
-test.each(Object.keys(FILES))("%s is told of a cleared timer, and of an index as destination", async (file) => {
-  const project = createProject(FILES);
-  symlinkSync(join(import.meta.dirname, "../../node_modules"), join(project, "node_modules"));
-  const options = `-w echo --module ${file} --node-count 2 --time-limit 1 --seed 1`;
-  const { out } = await glomers(project, "test", ...options.split(" "), "--at", "0.5s n0 echo hi");
-  expect(out).toMatch(regex`${phrase("advice-name-not-index")}`);
-  const log = readFileSync(join(project, "store/latest/node-logs/n0.log"), "utf8");
-  expect(log.match(/WARN .*Call timer\.cancel\(\)/g)).toHaveLength(1);
-});
+test.each(Object.keys(FILES))(
+  "%s is told of a cleared timer, and of an index as destination",
+  async (file) => {
+    const project = createProject(FILES);
+    symlinkSync(join(import.meta.dirname, "../../node_modules"), join(project, "node_modules"));
+    const options = `-w echo --module ${file} --node-count 2 --time-limit 1 --seed 1`;
+    const { out } = await glomers(project, "test", ...options.split(" "), "--at", "0.5s n0 echo hi");
+    expect(out).toMatch(regex`${phrase("advice-name-not-index")}`);
+    const log = readFileSync(join(project, "store/latest/node-logs/n0.log"), "utf8");
+    expect(log.match(/WARN .*Call timer\.cancel\(\)/g)).toHaveLength(1);
+  },
+);

@@ -68,7 +68,9 @@ describe("a file that starts itself", () => {
 describe("the process run", () => {
   const MAIN = `${SHEBANG}import { run } from "./lib.ts"; run();`;
 
-  it("needs no launcher if Node starts the file, and the later check needs no second trial", async ({ skip }) => {
+  it("needs no launcher if Node starts the file, and the later check needs no second trial", async ({
+    skip,
+  }) => {
     const { located, program, directory, start, startsItself } = await prepare(MAIN, {});
     skip(!startsItself, "this disk has no execute bits");
     expect(await runsWithoutLauncher(located, program, start)).toBe(true);

@@ -4,6 +4,7 @@
  */
 import type { Overlap, Part, Verdict } from "@gossip-glomers/challenges";
 import {
+  createStyle,
   describeMeasures,
   renderOverviewFigures,
   renderOverviewHeading,
@@ -12,7 +13,6 @@ import {
 import { listNodes } from "@gossip-glomers/runner/parts/part-options";
 import type { PartContext } from "@gossip-glomers/runner/parts/task";
 import { Semaphore } from "@gossip-glomers/runner/run/semaphore";
-import { createStyle } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../terminal/context.ts";
 import type { DecidedPart, Decision, PartResult, PartResults, TimedResult } from "../part-result.ts";
 import { OrderedPrinter } from "./ordered-printer.ts";

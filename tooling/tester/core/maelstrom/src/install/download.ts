@@ -57,7 +57,10 @@ export async function download(url: URL, path: string, context: DownloadContext)
     if (REDIRECT_STATUSES.includes(status) && location !== null) {
       const next = URL.parse(location, target.href);
       if (next === null || !isHttp(next))
-        throw createDownloadError(url, `${sender} redirects to an address that is not a URL; ${OTHER_SOURCE}`);
+        throw createDownloadError(
+          url,
+          `${sender} redirects to an address that is not a URL; ${OTHER_SOURCE}`,
+        );
       redirectCount += 1;
       if (redirectCount === MAX_REDIRECTS)
         throw createDownloadError(url, `${sender} redirects without end; ${OTHER_SOURCE}`);

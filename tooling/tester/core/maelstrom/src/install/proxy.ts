@@ -20,7 +20,11 @@ export function openRoute(target: URL, env: NodeJS.ProcessEnv): Route {
   const proxy = findProxy(target, env);
   if (proxy === null) return { proxy: null, [Symbol.dispose]() {} };
   const noProxy = env.no_proxy || env.NO_PROXY || "";
-  const restore = setGlobalProxyFromEnv({ HTTP_PROXY: proxy.href, HTTPS_PROXY: proxy.href, NO_PROXY: noProxy });
+  const restore = setGlobalProxyFromEnv({
+    HTTP_PROXY: proxy.href,
+    HTTPS_PROXY: proxy.href,
+    NO_PROXY: noProxy,
+  });
   let isUsed = false;
   const noteConnection = (message: unknown): void => {
     isUsed ||= Object(message).connectParams.host === proxy.host;

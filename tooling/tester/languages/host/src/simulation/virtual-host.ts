@@ -169,7 +169,10 @@ export class VirtualHost implements Host {
   #getDisk(node: string): MemoryDisk {
     const { clock, wallClocks } = this.#machine;
     const readClockMs = (): number => toUnixMs(toWallTime(wallClocks.get(node), clock.now()));
-    return this.#disks.getOrInsertComputed(node, () => new MemoryDisk(readClockMs, undefined, this.#options.machineView));
+    return this.#disks.getOrInsertComputed(
+      node,
+      () => new MemoryDisk(readClockMs, undefined, this.#options.machineView),
+    );
   }
 }
 

@@ -35,7 +35,13 @@ import {
   planOtherProcess,
   SHEBANG_BYTES,
 } from "./deno-and-bun.ts";
-import { findStartProblem, hasLoader, hasTypeScript, PLAIN_SHEBANG, runsWithoutLauncher } from "./own-start.ts";
+import {
+  findStartProblem,
+  hasLoader,
+  hasTypeScript,
+  PLAIN_SHEBANG,
+  runsWithoutLauncher,
+} from "./own-start.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
 /**
@@ -162,7 +168,11 @@ async function buildProcess(located: LocatedModule, directory: string): Promise<
   return { ...subject, kind: "bin", file: toOperand(displayPath(path, directory)) };
 }
 
-function startWithRunningNode({ subject, path }: LocatedModule, hasLauncher: boolean, directory: string): Subject {
+function startWithRunningNode(
+  { subject, path }: LocatedModule,
+  hasLauncher: boolean,
+  directory: string,
+): Subject {
   const file = toOperand(displayPath(path, directory));
   return startWithNode(subject, hasLauncher ? [LAUNCHER, file] : [file], directory);
 }

@@ -2,7 +2,11 @@ import type { RunningNode } from "./in-process-host.ts";
 import { simulatedGlobals } from "./simulated-globals.ts";
 
 /** Returns a node whose clock stands still, whose random numbers are all 0.5, and whose timers never fire. */
-export function createRunningNode(name: string, delaysMs = new Set<number>(), log: string[] = []): RunningNode {
+export function createRunningNode(
+  name: string,
+  delaysMs = new Set<number>(),
+  log: string[] = [],
+): RunningNode {
   const globals = simulatedGlobals({
     now: () => 7,
     wallTime: () => 1000,

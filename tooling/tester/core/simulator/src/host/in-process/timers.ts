@@ -10,7 +10,8 @@ const MAX_DELAY_MS = 2 ** 31 - 1;
  */
 export const MAX_INSTANT_IMMEDIATES = 100;
 
-const LIBRARY_TIMER_WARNING = "clearTimeout and clearInterval do not stop a node's timer. Call timer.cancel().";
+const LIBRARY_TIMER_WARNING =
+  "clearTimeout and clearInterval do not stop a node's timer. Call timer.cancel().";
 
 type Callback = (...args: unknown[]) => void;
 type Schedule = (fire: () => void) => { cancel(): void };
@@ -146,7 +147,9 @@ export class SimulatedTimer {
  * a project has its own copy of the library.
  */
 export function isLibraryTimer(timer: unknown): boolean {
-  return typeof timer === "object" && timer !== null && "cancel" in timer && typeof timer.cancel === "function";
+  return (
+    typeof timer === "object" && timer !== null && "cancel" in timer && typeof timer.cancel === "function"
+  );
 }
 
 export function createTimers(loop: TimerLoop): Timers {
