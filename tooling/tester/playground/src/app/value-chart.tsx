@@ -107,7 +107,7 @@ function groupReadsByNode({ reads }: ValueSeries): ReadonlyMap<string, readonly 
 
 /** Labels the end of each line, from the top down. Nodes whose last reads are equal share a label. */
 function createLabels(series: ValueSeries, readsByNode: ReadonlyMap<string, readonly Point[]>): Label[] {
-  const nodesByLastValue = new Map<number, readonly string[]>();
+  const nodesByLastValue = new Map<number, string[]>();
   for (const [node, reads] of readsByNode) {
     const value = getLastValue(reads);
     nodesByLastValue.getOrInsertComputed(value, () => []).push(node);

@@ -79,7 +79,7 @@ function classifyGap({ contenders, isUnattempted }: NoChoice): Gap {
  * tested" note is not mistaken for the verdict.
  */
 export function listNotes(results: readonly PartSummary[]): readonly string[] {
-  const idsByNote = new Map<string, readonly string[]>();
+  const idsByNote = new Map<string, string[]>();
   for (const result of results) {
     if (!("notes" in result)) continue;
     const unjudged = result.judgement.unjudged.map((reason) => `not judged: ${reason}`);

@@ -134,12 +134,8 @@ function collectElements(calls: readonly Call[]): ElementMap<Element> {
   const elements = new ElementMap<Element>();
   for (const add of calls.filter(isAdd)) {
     const { value } = add.invocation;
-    const element = elements.getOrInsertComputed(value, () => ({
-      add,
-      lastAddEnd: 0,
-      known: null,
-      lastRead: null,
-    }));
+    const element = elements.get(value) ?? { add, lastAddEnd: 0, known: null, lastRead: null };
+    elements.set(value, element);
     element.lastAddEnd = Math.max(element.lastAddEnd, add.completion?.index ?? Number.POSITIVE_INFINITY);
     if (hasFailed(element.add)) element.add = add;
     if (add.completion?.type === "ok") markKnown(element, add.completion);

@@ -1,8 +1,8 @@
 /** Lays out text for a terminal: wrapping, labelled lines and tables. */
 import { stripVTControlCharacters } from "node:util";
 import { splitAtUnquotedSpaces } from "@gossip-glomers/trace";
-// wrap-ansi stays at version 8. Later versions load emoji tables, which add 50 ms to every start.
-import wrapAnsi from "wrap-ansi";
+// Not wrap-ansi, whose emoji tables would slow down every start.
+import { wrapAnsi } from "fast-wrap-ansi";
 import { escapeControls } from "./escape.ts";
 
 const MIN_WRAP_COLUMNS = 20;
@@ -15,7 +15,7 @@ export function wrapText(text: string, columns: number): readonly string[] {
 }
 
 function wrapAtSpaces(text: string, columns: number): readonly string[] {
-  // wrap-ansi measures the whole line again after each word, which is too slow for an unlimited line.
+  // An unlimited line needs no wrapping, and measuring a long one takes time.
   if (!Number.isFinite(columns)) return text.split("\n").map((line) => line.trim());
   const width = Math.max(columns, MIN_WRAP_COLUMNS);
   const broken = text.replace(/[^ \n]+/g, (word) => breakWord(word, width));

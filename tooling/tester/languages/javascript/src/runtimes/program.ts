@@ -42,7 +42,7 @@ import {
   PLAIN_SHEBANG,
   runsWithoutLauncher,
 } from "./own-start.ts";
-import { LAUNCHER, startWithNode } from "./start-with-node.ts";
+import { LAUNCHER, startWithNode, withCompileCache } from "./start-with-node.ts";
 
 /**
  * Matches errors for imports that Node rejects, such as an import without a file extension.
@@ -195,7 +195,7 @@ async function planConfirmation(
     executable: {
       file: process.execPath,
       args: [...(hasLauncher ? [LAUNCHER] : []), path, ...args],
-      env,
+      env: hasLauncher ? withCompileCache(env) : env,
     },
     mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher }, located, program, directory),
   };

@@ -20,7 +20,7 @@ import { takeServerWorker } from "@gossip-glomers/host/worker/worker-pool";
 import type { JavaScriptProgram } from "../run/program.ts";
 import type { ServerProgram } from "../server/program.ts";
 import { createThreadLoader, JAVASCRIPT, JAVASCRIPT_LANGUAGE, mayBeOurFault } from "./program.ts";
-import { LAUNCHER, startWithNode } from "./start-with-node.ts";
+import { LAUNCHER, startWithNode, withCompileCache } from "./start-with-node.ts";
 import { findStrayOutput } from "./stray-output.ts";
 import { startTrial } from "./trial-start.ts";
 
@@ -178,7 +178,7 @@ async function planConfirmation(
     executable: {
       file: process.execPath,
       args: [LAUNCHER, ...listFlags(subject), path, ...args],
-      env,
+      env: withCompileCache(env),
       ...(isIsolated && { cwd: directory }),
     },
     // Only an isolated server can read files.
