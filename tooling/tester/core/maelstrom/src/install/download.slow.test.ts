@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -181,6 +182,17 @@ describe("a proxy", () => {
     await expect(fetchFrom(`http://${await findClosedHost()}/`, settings)).rejects.toThrow(
       `sent nothing for 0.3 s; check the proxy ${proxy.host}`,
     );
+  });
+
+  it("that never opens a tunnel is disconnected, so that the process can end", async () => {
+    const proxy = await serve();
+    const disconnection = once(proxy.server, "connect").then(async ([, socket]) => {
+      await once(socket.resume(), "end");
+      socket.destroy();
+    });
+    const settings = { env: { HTTPS_PROXY: proxy.host }, idleTimeoutMs: 300 };
+    await expect(fetchFrom(`https://${await findClosedHost()}/`, settings)).rejects.toThrow("sent nothing");
+    await expect(disconnection).resolves.toBeUndefined();
   });
 
   it("is used only during the download", async () => {

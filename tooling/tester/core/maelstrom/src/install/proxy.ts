@@ -1,10 +1,12 @@
 /** Sends `fetch` through the proxy that the environment names. Node applies `NO_PROXY`. */
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { setGlobalProxyFromEnv } from "node:http";
+import type { Socket } from "node:net";
 import { InstallError } from "./install-error.ts";
 
-/** `fetch` announces each new connection on this channel. */
-const CONNECT_CHANNEL = "undici:client:beforeConnect";
+/** `fetch` announces each connection on these channels, before and after it is made. */
+const CONNECTING_CHANNEL = "undici:client:beforeConnect";
+const CONNECTED_CHANNEL = "undici:client:connected";
 
 export interface Route extends Disposable {
   /** The proxy's host, once `fetch` has tried to connect to it. Null for a direct request. */
@@ -25,18 +27,27 @@ export function openRoute(target: URL, env: NodeJS.ProcessEnv): Route {
     HTTPS_PROXY: proxy.href,
     NO_PROXY: noProxy,
   });
+  const isForProxy = (message: unknown): boolean => Object(message).connectParams.host === proxy.host;
   let isUsed = false;
-  const noteConnection = (message: unknown): void => {
-    isUsed ||= Object(message).connectParams.host === proxy.host;
-  };
-  subscribe(CONNECT_CHANNEL, noteConnection);
+  const sockets: Socket[] = [];
+  function noteAttempt(message: unknown): void {
+    isUsed ||= isForProxy(message);
+  }
+  function noteSocket(message: unknown): void {
+    if (isForProxy(message)) sockets.push(Object(message).socket);
+  }
+  subscribe(CONNECTING_CHANNEL, noteAttempt);
+  subscribe(CONNECTED_CHANNEL, noteSocket);
   return {
     get proxy() {
       return isUsed ? proxy.host : null;
     },
     [Symbol.dispose]() {
-      unsubscribe(CONNECT_CHANNEL, noteConnection);
+      unsubscribe(CONNECTING_CHANNEL, noteAttempt);
+      unsubscribe(CONNECTED_CHANNEL, noteSocket);
       restore();
+      // An aborted `fetch` keeps waiting for its tunnel, which would keep the process alive for minutes.
+      for (const socket of sockets) socket.destroy();
     },
   };
 }
