@@ -91,12 +91,8 @@ interface WrongSolution {
   readonly failure: RegExp;
 }
 
-/** Turns the retrying RPC of a broadcast step into a single message. */
-export const SEND_ONCE: readonly Edit[] = [
-  ["const reply = node.rpc(", "node.send("],
-  [/, \{ timeoutMs.*\n.*/, ");"],
-  [/const resending.*/, ""],
-];
+/** Turns the retries of step 3d or 3e into a single message. */
+export const SEND_ONCE: readonly Edit[] = [["node.sendUntilAcknowledged(", "node.send("]];
 
 /**
  * Makes the helper of step 3c throw an uncaught timeout. The `await` is needed, because the node ignores
@@ -200,8 +196,8 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     mistake: "sends each value of a batch by itself",
     edits: [
       [
-        "sendUntilAcknowledged(neighbour, batch)",
-        "for (const value of batch) sendUntilAcknowledged(neighbour, [value])",
+        "node.sendUntilAcknowledged(neighbour, gossip, { values: batch })",
+        "for (const value of batch) node.sendUntilAcknowledged(neighbour, gossip, { values: [value] })",
       ],
     ],
     failure: /messages per operation; the limit is 20/,
@@ -281,7 +277,10 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     mistake: "waits for the other node",
     edits: [
       ["txn({ txn })", "async txn({ txn })"],
-      ["peers) sendUntilAcknowledged(peer, write)", "peers) await node.rpc(peer, replicate, write)"],
+      [
+        "peers) node.sendUntilAcknowledged(peer, replicate, write)",
+        "peers) await node.rpc(peer, replicate, write)",
+      ],
     ],
     failure: toPattern(
       phrase("too-few-succeeded", { failedCount: ANY_NUMBER, totalCount: ANY_NUMBER, requiredShare: 1 }),

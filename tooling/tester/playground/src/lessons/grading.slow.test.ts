@@ -47,8 +47,8 @@ test.each<[step: string, habit: string, edit: Edit, warning: RegExp]>([
     "6c",
     "sends a message per key",
     [
-      "peers) sendUntilAcknowledged(peer, commit);",
-      "peers) for (const write of buffer) sendUntilAcknowledged(peer, { ...commit, writes: [write] });",
+      "peers) node.sendUntilAcknowledged(peer, replicate, commit);",
+      "peers) for (const write of buffer) node.sendUntilAcknowledged(peer, replicate, { ...commit, writes: [write] });",
     ],
     toPattern(phrase("txn-read-skew", { node: ANY_WORD, key: ANY_WORD, missedKey: ANY_WORD })),
   ],

@@ -25,9 +25,6 @@ const EDITS_BY_STEP: Readonly<Record<string, (code: string, apiCode: string) => 
   "3e": (code, apiCode) => [
     ["type Node }", "message, type Node }"],
     ["export", `${apiCode}\nexport`],
-    ["message: Json", "values: readonly Json[]"],
-    ["broadcast.broadcast, { message }", "gossip, { values }"],
-    ["(neighbour, message)", "(neighbour, values)"],
     [/if \(seen\.has.*?\n {6}\}/s, "receive(message, src);"],
     ["node.serve", `${code}\nnode.serve`],
   ],
@@ -47,8 +44,6 @@ const EDITS_BY_STEP: Readonly<Record<string, (code: string, apiCode: string) => 
     const [sending = "", receiving = ""] = code.split("// Instead of the old node.on:");
     return [
       [/const replicate.*/, apiCode],
-      ["peer: string, write: Write", "peer: string, writes: Write[]"],
-      ["replicate, write,", "replicate, { writes },"],
       [/node\.on\(.*?\n {2}\}\);/s, receiving],
       [/for \(const peer.*/, "writes.push(write);"],
       ["const results", "const writes: Write[] = [];\nconst results"],

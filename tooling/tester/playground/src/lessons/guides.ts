@@ -77,8 +77,8 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       code: '// Add `message` to the import. Then, above server:\nconst gossip = message<{ values: readonly Json[] }>("gossip");',
     },
     solution: {
-      text: "Make `sendUntilAcknowledged` send a list of `values` as `gossip`. In `broadcast`, only call `receive(message, src)`. Then add this before `node.serve`:",
-      code: "const batches = new Map<string, Json[]>();\n\nfunction receive(value: Json, src: string): void {\n  if (seen.has(value)) return;\n  seen.add(value);\n  for (const neighbour of neighbours) {\n    if (neighbour === src) continue;\n    const batch = batches.get(neighbour) ?? [];\n    batch.push(value);\n    batches.set(neighbour, batch);\n  }\n}\n\nnode.every(400, () => {\n  for (const [neighbour, batch] of batches) sendUntilAcknowledged(neighbour, batch);\n  batches.clear();\n});\n\nnode.on(gossip, ({ values }, { src }) => {\n  for (const value of values) receive(value, src);\n  return {};\n});",
+      text: "In `broadcast`, only call `receive(message, src)`. Then add this before `node.serve`:",
+      code: "const batches = new Map<string, Json[]>();\n\nfunction receive(value: Json, src: string): void {\n  if (seen.has(value)) return;\n  seen.add(value);\n  for (const neighbour of neighbours) {\n    if (neighbour === src) continue;\n    const batch = batches.get(neighbour) ?? [];\n    batch.push(value);\n    batches.set(neighbour, batch);\n  }\n}\n\nnode.every(400, () => {\n  for (const [neighbour, batch] of batches)\n    node.sendUntilAcknowledged(neighbour, gossip, { values: batch });\n  batches.clear();\n});\n\nnode.on(gossip, ({ values }, { src }) => {\n  for (const value of values) receive(value, src);\n  return {};\n});",
     },
   },
   "4": {
@@ -140,8 +140,8 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       code: 'const replicate = message<{ writes: Write[] }>("replicate");',
     },
     solution: {
-      text: "Make `sendUntilAcknowledged` send a list, as `{ writes }`. In `txn`, push each write to a new list `writes` instead of sending it. Then use these:",
-      code: "// After the loop in txn:\nfor (const peer of node.peers) sendUntilAcknowledged(peer, writes);\n// Instead of the old node.on:\nnode.on(replicate, ({ writes }) => {\n  for (const write of writes) apply(write);\n  return {};\n});",
+      text: "In `txn`, push each write to a new list `writes` instead of sending it. Then use these:",
+      code: "// After the loop in txn:\nfor (const peer of node.peers) node.sendUntilAcknowledged(peer, replicate, { writes });\n// Instead of the old node.on:\nnode.on(replicate, ({ writes }) => {\n  for (const write of writes) apply(write);\n  return {};\n});",
     },
   },
 };

@@ -18,8 +18,11 @@ const HASHES_BY_STEP: Readonly<Record<string, Readonly<Record<Role, readonly num
   "3e": { starter: [0xedc72139, 0xa1d84d3c], solution: [0xbf8a011f, 0xa41d6045, 0xaea402ef] },
   "4": { starter: [0xb1cb0cea, 0x67f43f83], solution: [0xe7ce667d, 0x42b64638, 0xccd50892] },
   "5a": { starter: [0x47c1d2f1, 0xf02c481f], solution: [0x6b5ff285, 0x513d998a] },
-  "5b": { starter: [0x6b5ff285, 0xb6215f53], solution: [0x856fa103, 0x08ac3e55, 0x808a5650] },
-  "5c": { starter: [0x856fa103, 0x75cbbad4], solution: [0xd0b2468e, 0x1b416543, 0xfcf787d5] },
+  "5b": { starter: [0x6b5ff285, 0xb6215f53], solution: [0x856fa103, 0x08ac3e55, 0x808a5650, 0x42c3a301] },
+  "5c": {
+    starter: [0x856fa103, 0x75cbbad4, 0x01e5c72d],
+    solution: [0xd0b2468e, 0x1b416543, 0xfcf787d5, 0xa44aea94],
+  },
   "6a": { starter: [0xd6534bc9, 0xe6ecab51], solution: [0x28c4a45f, 0x262863e0] },
   "6b": { starter: [0x2cd71ce3, 0x7aba1161], solution: [0x29e4a6e5, 0x3fad592d, 0x4eef84b8] },
   "6c": { starter: [0x29e4a6e5, 0x951c8802], solution: [0x891d2022, 0x6f9648fc, 0x89812bfd] },
