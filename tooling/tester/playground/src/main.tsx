@@ -9,8 +9,8 @@
  * The page is one HTML file that needs no server. A shared link runs someone else's code, which
  * `worker/main.ts` confines.
  */
+import "./require-browser.ts";
 import "./style.css";
-import { checkBrowser } from "@gossip-glomers/report/page";
 import { render } from "preact";
 import { App } from "./app/app.tsx";
 import { createDisplayedRun, type DisplayedRun, type PrecomputedRun } from "./app/displayed-run.ts";
@@ -46,4 +46,4 @@ async function start(root: HTMLElement): Promise<void> {
 }
 
 const root = document.getElementById("app");
-if (root !== null && checkBrowser(root)) void start(root);
+if (root !== null) void start(root);

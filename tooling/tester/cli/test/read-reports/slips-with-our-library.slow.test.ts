@@ -32,8 +32,8 @@ test.each(Object.keys(FILES))(
   async (file) => {
     const project = createProject(FILES);
     symlinkSync(join(import.meta.dirname, "../../node_modules"), join(project, "node_modules"));
-    const options = `-w echo --module ${file} --node-count 2 --time-limit 1 --seed 1`;
-    const { out } = await glomers(project, "test", ...options.split(" "), "--at", "0.5s n0 echo hi");
+    const options = `-w echo --module ${file} --node-count 2 --time-limit 1 --rate 10 --seed 1`;
+    const { out } = await glomers(project, "test", ...options.split(" "));
     expect(out).toMatch(regex`${phrase("advice-name-not-index")}`);
     const log = readFileSync(join(project, "store/latest/node-logs/n0.log"), "utf8");
     expect(log.match(/WARN .*Call timer\.cancel\(\)/g)).toHaveLength(1);

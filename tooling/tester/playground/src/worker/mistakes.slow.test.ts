@@ -305,7 +305,7 @@ describe("a slip that JavaScript accepts", () => {
   });
 
   test("is explained if for...in yields the destinations", async () => {
-    const { because } = await explainSolution("3b", [/ of (neighbours)/, " in $1"]);
+    const { because } = await explainSolution("3b", [" of neighbours", " in neighbours"]);
     expect(because).toContain(render(phrase("advice-name-not-index")));
   });
 });

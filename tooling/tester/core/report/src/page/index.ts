@@ -1,5 +1,4 @@
 /** Components of the report page, for other pages to embed. Their styles are in `style.css`. */
-export { checkBrowser } from "../browser/check-browser.ts";
 export { computeTimeTicks } from "./format.ts";
 export { Hatching } from "./hatching.tsx";
 export { Page } from "./page.tsx";
