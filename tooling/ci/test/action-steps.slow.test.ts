@@ -153,7 +153,7 @@ test.each([
   { run: "012", verdict: "valid", code: 0 },
   { run: "015", verdict: "invalid", code: 1 },
 ])(
-  "with the built CLI, a $verdict run of Maelstrom leaves a store and a summary",
+  "with the built CLI, the verdict $verdict leaves a store and a summary",
   async ({ run, verdict, code }) => {
     const inputs = {
       bin: join(root, "packages/echo/dist/bin.js"),

@@ -89,9 +89,11 @@ function createWorkspace(): string {
   const workspace = createProject({});
   const lintPlugins = readFileSync(join(root, "biome.json"), "utf8").match(/[^"]+\.grit/g) ?? [];
   for (const path of [...ROOT_FILES, ...lintPlugins]) copyFolder(join(root, path), join(workspace, path));
-  // The catalog also lists the dependencies of the packages that are missing here.
+  // Only the packages that are missing here use Changesets, and most of the catalog.
   const knip = JSON.parse(readFileSync(join(root, "knip.json"), "utf8"));
-  writeFiles(workspace, { "knip.json": { ...knip, exclude: ["catalog"] } });
+  writeFiles(workspace, {
+    "knip.json": { ...knip, exclude: ["catalog"], ignoreDependencies: ["@changesets/cli"] },
+  });
   // Link each tool separately, because some of them write caches into `node_modules`.
   const tools = listFolder(join(root, "node_modules")).filter((name) => !name.startsWith("."));
   for (const name of [".bin", ...tools]) link(`node_modules/${name}`, join(workspace, "node_modules", name));
