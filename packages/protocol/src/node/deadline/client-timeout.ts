@@ -15,14 +15,16 @@ const INIT_TIMEOUT_MS = 10_000;
 /** Allows for transit time: the client's timer started before the node read the request. */
 const SAFETY_MARGIN_MS = 100;
 
-/** Whether `sender` is a client that may have timed out, `ageMs` after its request arrived. */
-export function hasClientTimedOut(sender: string, requestType: unknown, ageMs: number): boolean {
-  if (!isClient(sender)) return false;
+/** Each of Maelstrom's clients counts its requests from here. */
+export const FIRST_CLIENT_MSG_ID = 1;
+
+/** Whether a client may have timed out, `ageMs` after it sent its request. */
+export function hasClientTimedOut(requestType: unknown, ageMs: number): boolean {
   const timeoutMs = requestType === "init" ? INIT_TIMEOUT_MS : CLIENT_TIMEOUT_MS;
   return ageMs > timeoutMs - SAFETY_MARGIN_MS;
 }
 
-/** Maelstrom's network also recognises clients by their first letter. */
-export function isClient(address: string): boolean {
-  return address.startsWith("c");
+/** Maelstrom's network recognises clients by their first letter. A node that `init` lists is never a client. */
+export function isClient(address: string, nodeIds: readonly string[]): boolean {
+  return address.startsWith("c") && !nodeIds.includes(address);
 }

@@ -5,15 +5,17 @@
  * the head of the queue. A request that is sent meanwhile waits, while its client's timeout is already
  * running. This is head-of-line blocking, and at a latency of 1 s it takes up to 1 s of the client's 5.
  *
- * A request that has waited arrives right behind the message that blocked it. The blocking began no earlier
- * than the previous arrival, and lasted no longer than the network's latency.
+ * A request that has waited arrives right behind the message that blocked it, and the blocking began no earlier
+ * than the previous arrival. That is all a node knows for certain. But on a fast network, a request can follow a
+ * message by chance after a long silence, so the node also caps the wait with `latency-bound.ts`.
  */
-import { isClient } from "./client-timeout.ts";
+import { LatencyBound } from "./latency-bound.ts";
 
 /** Messages that arrive at most this far apart may have left the queue together. */
-const BURST_GAP_MS = 5;
+export const BURST_GAP_MS = 5;
 
 export class QueueingBound {
+  readonly #latency = new LatencyBound();
   #lastArrivalAt = Number.NEGATIVE_INFINITY;
   /**
    * How long the current burst of arrivals may have been blocked. This is the idle time before the burst, or
@@ -25,16 +27,23 @@ export class QueueingBound {
    * request cannot have been blocked.
    */
   readonly #answeredClients = new Set<string>();
-  #minRttMs: number | undefined;
+  #hasSampledBurst = false;
+  #hasCalled = false;
+
+  /** Whether the node's own calls show how slow the network is. */
+  get knowsLatency(): boolean {
+    return this.#latency.isReliable;
+  }
 
   /** Records a message's arrival, and returns how long the message may have been blocked in the queue. */
-  recordArrival(src: string, now: number): number {
+  recordArrival(src: string, isFromClient: boolean, now: number): number {
     const gapMs = now - this.#lastArrivalAt;
     this.#lastArrivalAt = now;
     if (gapMs > BURST_GAP_MS) {
       // A client's message has no latency, so it blocks nothing.
-      this.#blockedMs = isClient(src) ? 0 : gapMs;
+      this.#blockedMs = isFromClient ? 0 : gapMs;
       this.#answeredClients.clear();
+      this.#hasSampledBurst = false;
     }
     return this.#answeredClients.has(src) ? 0 : this.#blockedMs;
   }
@@ -43,16 +52,25 @@ export class QueueingBound {
     if (this.#blockedMs > 0) this.#answeredClients.add(dest);
   }
 
-  /** Only the fastest round trip counts. The others may include time that the receiver took to reply. */
+  recordCall(): void {
+    this.#hasCalled = true;
+  }
+
+  /** Samples one reply per burst. Replies that were blocked together would make the latency look constant. */
   recordRoundTrip(rttMs: number): void {
-    this.#minRttMs = Math.min(rttMs, this.#minRttMs ?? rttMs);
+    if (this.#hasSampledBurst) return;
+    this.#hasSampledBurst = true;
+    this.#latency.addSample(rttMs);
   }
 
   /**
-   * Caps `blockedMs`, the result of `recordArrival`, at the one-way network latency. Returns 0 until a round
-   * trip has been measured.
+   * Returns the longest time that may have passed since a request was sent.
+   * @param blockedMs the result of `recordArrival`
+   * @param elapsedMs the time since the request arrived
    */
-  limitToLatency(blockedMs: number): number {
-    return Math.min(blockedMs, (this.#minRttMs ?? 0) / 2);
+  estimateAgeMs(blockedMs: number, elapsedMs: number): number {
+    // If no call has been answered yet, the network may be as slow as this request.
+    const maxLatencyMs = this.#latency.maxLatencyMs ?? (this.#hasCalled ? elapsedMs : 0);
+    return elapsedMs + Math.min(blockedMs, maxLatencyMs);
   }
 }
