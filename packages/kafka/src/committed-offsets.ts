@@ -17,6 +17,15 @@ export class CommittedOffsets {
     return commit.filter(([key, offset]) => offset > (this.get(key) ?? NO_OFFSET));
   }
 
+  /** Whether a commit holds the current offset of any of its keys. If not, later commits have superseded it. */
+  isCurrent(commit: Commit): boolean {
+    return commit.some(([key, offset]) => offset === this.get(key));
+  }
+
+  list(): Commit {
+    return [...this.#offsetsByKey];
+  }
+
   apply(commit: Commit): void {
     for (const [key, offset] of this.selectRaises(commit)) this.#offsetsByKey.set(key, offset);
   }

@@ -9,6 +9,11 @@ import type { KafkaEntry } from "@gossip-glomers/protocol";
 export class KeyLog {
   readonly #runsByWriter = new Map<string, KafkaEntry[]>();
 
+  /** Returns the writer's highest offset, or -1 if it has no entry. */
+  findLastOffset(writer: string): number {
+    return this.#runsByWriter.get(writer)?.at(-1)?.[0] ?? -1;
+  }
+
   /** Adds an entry, whose offset must exceed the writer's earlier ones. */
   append(writer: string, entry: KafkaEntry): void {
     const run = this.#runsByWriter.get(writer) ?? [];

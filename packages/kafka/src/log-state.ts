@@ -1,0 +1,60 @@
+/** The state that the `lin-kv` strategy replicates: the arrays of part 5a, and the committed offsets. */
+import type { Json } from "@gossip-glomers/protocol";
+import { BatchBudget } from "@gossip-glomers/protocol/toolkit";
+import { type Commit, CommittedOffsets } from "./committed-offsets.ts";
+import type { StateMachine } from "./shared-log.ts";
+
+/** A client's send has one message. A snapshot's has many, so that it need not repeat the key. */
+export type Command =
+  readonly [type: "send", key: string, ...msgs: Json[]] | readonly [type: "commit", commit: Commit];
+
+const MAX_MESSAGES_PER_COMMAND = 1_000;
+
+export class LogState implements StateMachine<Command, number> {
+  readonly #messagesByKey = new Map<string, Json[]>();
+  #committedOffsets = new CommittedOffsets();
+
+  get committedOffsets(): CommittedOffsets {
+    return this.#committedOffsets;
+  }
+
+  /** Returns up to `limit` messages from offset `start`, or fewer if they would be too large for one reply. */
+  readPage(key: string, start: number, limit: number): Json[] {
+    const budget = new BatchBudget(limit);
+    const page: Json[] = [];
+    for (const msg of this.#messagesByKey.get(key)?.slice(start, start + limit) ?? []) {
+      if (!budget.tryAdd(msg)) break;
+      page.push(msg);
+    }
+    return page;
+  }
+
+  /** Executes a command, and returns the last offset that it has assigned. A commit assigns none, and returns -1. */
+  apply(command: Command): number {
+    if (command[0] === "commit") {
+      this.#committedOffsets.apply(command[1]);
+      return -1;
+    }
+    const [, key, ...msgs] = command;
+    const messages = this.#messagesByKey.get(key) ?? [];
+    this.#messagesByKey.set(key, messages);
+    return messages.push(...msgs) - 1;
+  }
+
+  compact(): Command[] {
+    const commands = this.#committedOffsets.list().map((entry): Command => ["commit", [entry]]);
+    for (const [key, { length }] of this.#messagesByKey) {
+      for (let start = 0; start < length;) {
+        const page = this.readPage(key, start, MAX_MESSAGES_PER_COMMAND);
+        commands.push(["send", key, ...page]);
+        start += page.length;
+      }
+    }
+    return commands;
+  }
+
+  reset(): void {
+    this.#messagesByKey.clear();
+    this.#committedOffsets = new CommittedOffsets();
+  }
+}
