@@ -5,6 +5,7 @@
  * type `TestOptions` are derived from these tables.
  */
 
+import type { SeqKvPolicy } from "@gossip-glomers/kv-client/services";
 import { layouts } from "@gossip-glomers/protocol/topology";
 import {
   DEFAULT_START_DATE,
@@ -407,7 +408,7 @@ export const runOptions = {
     flags: "--seq-kv <states>",
     alsoIn: ["sweep", "explore"],
     fallback: "clamped",
-    parse: oneOf(SEQ_KV_POLICIES),
+    parse: oneOf<SeqKvPolicy>(SEQ_KV_POLICIES),
     description:
       "what seq-kv returns for a state more than 31 updates old: clamped (the oldest one stored) or wrapping (a newer one, like Maelstrom); oldest always reads the oldest state that Maelstrom could return; stalest reads the state as of the client's last update, however old",
   }),
