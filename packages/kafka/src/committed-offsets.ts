@@ -17,9 +17,9 @@ export class CommittedOffsets {
     return commit.filter(([key, offset]) => offset > (this.get(key) ?? NO_OFFSET));
   }
 
-  /** Whether a commit holds the current offset of any of its keys. If not, later commits have superseded it. */
-  isCurrent(commit: Commit): boolean {
-    return commit.some(([key, offset]) => offset === this.get(key));
+  /** Returns the part of a commit that no later commit has superseded. */
+  selectCurrent(commit: Commit): Commit {
+    return commit.filter(([key, offset]) => offset === this.get(key));
   }
 
   list(): Commit {
