@@ -46,7 +46,7 @@ export class StoredNode implements Disposable {
   /** The total size of the files in the data directory. */
   get journalBytes(): number {
     const sizes = readdirSync(this.#directory).map((name) => statSync(join(this.#directory, name)).size);
-    return Math.sumPrecise(sizes);
+    return sizes.reduce((sum, size) => sum + size, 0);
   }
 
   /** Starts the process, and resolves when it has replied to `init`. */
