@@ -137,7 +137,7 @@ async function measure(load: Load, start: number, end: number): Promise<Figures>
 
   const restartedAt = performance.now();
   await node.start();
-  await node.exchange([load.read]);
+  await node.retry(load.read);
   const restartMs = performance.now() - restartedAt;
   await node.stop();
   return {

@@ -15,7 +15,9 @@ const PRINT_MEMORY = `data:text/javascript,process.on("exit", () => {
   console.error(JSON.stringify({ heapBytes: heapUsed + external, peakBytes: process.resourceUsage().maxRSS * 1024 }));
 })`;
 
-export interface Memory {
+const MAX_ATTEMPTS = 20;
+
+interface Memory {
   /** What a garbage collection leaves at the end of the process. */
   readonly heapBytes: number;
   /** The greatest resident size of the process. */
@@ -58,12 +60,31 @@ export class StoredNode implements Disposable {
     await this.exchange([{ type: "init", node_id: "n0", node_ids: ["n0"] }]);
   }
 
-  /** Sends the requests together, and serves `lin-kv` until each has a reply. */
+  /**
+   * Sends the requests together, and waits for their replies.
+   * @throws {Error} if a reply is an error
+   */
   async exchange(bodies: readonly object[]): Promise<void> {
+    const [error] = await this.#collectErrors(bodies);
+    if (error !== undefined) throw new Error(`${this.#bin} replied with an error: ${error}`);
+  }
+
+  /** Repeats a request while it fails, as it may until a restarted node has caught up. */
+  async retry(body: object): Promise<void> {
+    for (let attempt = 1; attempt < MAX_ATTEMPTS; attempt += 1) {
+      const errors = await this.#collectErrors([body]);
+      if (errors.length === 0) return;
+    }
+    await this.exchange([body]);
+  }
+
+  /** Sends the requests, and serves `lin-kv` until each has a reply. Returns the replies that are errors. */
+  async #collectErrors(bodies: readonly object[]): Promise<string[]> {
     const { child, lines, log } = this.#getRunning();
     child.stdin.write(
       bodies.map((body) => formatLine("c1", { ...body, msg_id: ++this.#lastMsgId })).join(""),
     );
+    const errors: string[] = [];
     let replyCount = 0;
     while (replyCount < bodies.length) {
       const { done, value: line } = await lines.next();
@@ -71,12 +92,12 @@ export class StoredNode implements Disposable {
       const { dest, body } = JSON.parse(line);
       if (dest === "lin-kv") {
         child.stdin.write(formatLine(dest, { ...this.#linKv("n0", body), in_reply_to: body.msg_id }));
-      } else if (body.type === "error") {
-        throw new Error(`${this.#bin} replied with an error: ${line}`);
-      } else {
-        replyCount += 1;
+        continue;
       }
+      if (body.type === "error") errors.push(line);
+      replyCount += 1;
     }
+    return errors;
   }
 
   /** Ends the input, and resolves when the process has exited. */
