@@ -84,7 +84,7 @@ export class Replica<T extends Json> {
   /** Each writer's entries, in ascending order of timestamp. */
   readonly #entriesByWriter = new Map<string, Entry<T>[]>();
   readonly #version = new Map<string, number>();
-  /** Caches `#version` as a record. It is read for every peer, and copying is far cheaper than rebuilding. */
+  /** Caches `#version` as a record, because it is read for every peer. A change replaces it, and never edits it. */
   #versionRecord: VersionVector | null = null;
   #totalEntryCount = 0;
   /** More than one if `apply` itself appends. */
@@ -109,7 +109,7 @@ export class Replica<T extends Json> {
   /** A snapshot of this replica's version vector. */
   get version(): VersionVector {
     this.#versionRecord ??= Object.fromEntries(this.#version);
-    return { ...this.#versionRecord };
+    return this.#versionRecord;
   }
 
   /** Whether the log may omit superseded entries, which either this replica or another has dropped. */
@@ -229,9 +229,9 @@ export class Replica<T extends Json> {
 
   #store(entry: Entry<T>): void {
     const [timestamp, writer] = entry;
-    const entries = this.#entriesByWriter.get(writer) ?? [];
-    entries.push(entry);
-    this.#entriesByWriter.set(writer, entries);
+    const entries = this.#entriesByWriter.get(writer);
+    if (entries === undefined) this.#entriesByWriter.set(writer, [entry]);
+    else entries.push(entry);
     this.#totalEntryCount += 1;
     this.#compactor?.recordEntry(entry);
     this.#advanceVersion(writer, timestamp);
