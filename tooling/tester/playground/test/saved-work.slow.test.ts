@@ -155,7 +155,7 @@ browserTest("a link with a setting out of range opens, and names the range", asy
 });
 
 browserTest("a step gets its check mark even if another step is graded meanwhile", async () => {
-  const { page, errors } = await openPage(`${PAGE_URL}#5a`);
+  const { page, errors } = await openPage(`${PAGE_URL}#3a`);
   await page.evaluate((code) => localStorage.setItem("glomers editor 1", code), getSolution(getStep("1")));
   // The page clicks by itself, because a click from the test might come after grading has ended.
   await page.evaluate(() => {
@@ -167,8 +167,8 @@ browserTest("a step gets its check mark even if another step is graded meanwhile
   });
   await press(page, "Show a solution");
   await page.locator(".top-bar nav button", { hasText: "Echo" }).locator(".check-mark").waitFor();
-  expect(await page.evaluate(() => localStorage.getItem("glomers passed 5a"))).toBe(
-    getSolution(getStep("5a")),
+  expect(await page.evaluate(() => localStorage.getItem("glomers passed 3a"))).toBe(
+    getSolution(getStep("3a")),
   );
   expect(errors).toEqual([]);
 });

@@ -1,4 +1,9 @@
-/** Whatever a node does, its run must end with a message and a line. */
+/**
+ * Whatever a node does, its run must end with a message and a line.
+ *
+ * The page terminates the worker of a stopped run. Here, that run continues during the next tests, so keep it
+ * short.
+ */
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import { ANY_NUMBER, ANY_TEXT, ANY_WORD, toPattern } from "@gossip-glomers/diagnostics/testing";
@@ -49,11 +54,12 @@ test("a scripted fault that never fired leaves the run without a verdict", async
 });
 
 test("a storm of unhandled requests names their type and the line that sends them", async () => {
+  // The node gives up just after the guard's limit of 2,000 errors, so that the stopped run ends soon.
   const code = `import { broadcast, message } from "@gossip-glomers/protocol";
-
+let retries = 2_020;
 export function server(node) {
   async function tell(other, number) {
-    await node.rpc(other, message("news"), { number }).catch(() => tell(other, number));
+    await node.rpc(other, message("news"), { number }).catch(() => retries-- > 0 && tell(other, number));
   }
   node.serve(broadcast, {
     topology() {},
@@ -62,7 +68,7 @@ export function server(node) {
   });
 }
 `;
-  const options = "-w broadcast --node-count 9 --rate 50";
+  const options = "-w broadcast --node-count 9 --at '0s n0 broadcast 1'";
   expect(await runWorkspace({ step: "3d", code, options, seed: 1 })).toMatchObject({
     headline: expect.stringMatching(/^n\d has no handler for “news”\.$/),
     because: expect.stringContaining("from line 5."),
@@ -109,7 +115,10 @@ test("a storm caused by a throwing handler is explained by the error and the mis
     "3e",
     ...FULL_MESH,
     ["({ values }, ", "({ value: values }, "],
-    [/\.catch.*/, ".catch(send);"],
+    [
+      /node\.sendUntilAcknowledged.*/,
+      "(function send() { node.rpc(neighbour, gossip, { values: batch }).catch(send); })();",
+    ],
   );
   expect(await runStep("3e", code)).toMatchObject({
     headline: "values is not iterable. gossip has no `value`; it has `values`",
@@ -242,7 +251,7 @@ test.each([
   },
   { name: "a missing server", code: "const a = 1;", text: /must export a function named server/, line: null },
 ])("$name is reported with its line", async ({ code, text, line }) => {
-  const options = "-w echo --node-count 1 --time-limit 1 --rate 1";
+  const options = "-w echo --node-count 1 --time-limit 1 --rate 1 --no-final-phase";
   const response = await runWorkspace({ step: "1", code, options, seed: 1 });
   const note =
     response.kind === "finished" ? response.error : { text: response.headline, line: response.line };
