@@ -8,6 +8,7 @@ import type { SourceFile } from "@gossip-glomers/trace";
 import { describe, onTestFinished, test } from "vitest";
 import type { PythonProgram } from "../src/program.ts";
 import { loadProgram } from "../src/worker.ts";
+import { cacheBytecode } from "./bytecode-cache.ts";
 import { listPythons, type TestedPython } from "./toolchains/python.ts";
 
 const SERVING = readFileSync(join(import.meta.dirname, "fixtures/serving.py"), "utf8");
@@ -35,6 +36,7 @@ export function describeOnPythons(subject: string, declare: (createProgram: Crea
 /** Each program gets a folder of its own. */
 function usePrograms({ executable: interpreter, version }: TestedPython): CreateProgram {
   const createDirectory = useTempDirectories();
+  const environment = cacheBytecode(interpreter);
   return (files, changes = {}) => {
     const root = createDirectory().path;
     const texts = { "serving.py": SERVING, ...(typeof files === "string" ? { "node.py": files } : files) };
@@ -50,7 +52,7 @@ function usePrograms({ executable: interpreter, version }: TestedPython): Create
       language: "python",
       interpreter,
       version,
-      environment: {},
+      environment,
       entry,
       args: [],
       directory: root,
