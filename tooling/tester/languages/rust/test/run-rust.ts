@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { copyFolder } from "@gossip-glomers/config/stray-files";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
+import { findCacheFolder } from "@gossip-glomers/host/build/build-cache";
 import { readSource } from "@gossip-glomers/host/files/read-sources";
 import type { Recorder } from "@gossip-glomers/host/record/recorder";
 import { hasToolchain } from "@gossip-glomers/host/testing/has-toolchain";
@@ -28,7 +29,9 @@ export const canTestRust: boolean =
 export type Run = (flags?: string, seed?: number, recorder?: Recorder) => Promise<RunOutcome>;
 
 async function execute(command: string, args: readonly string[], cwd: string): Promise<void> {
-  await promisify(execFile)(command, args, { cwd });
+  // Keep the compiled dependencies between test runs. Cargo before 1.91 ignores this variable.
+  const env = { ...process.env, CARGO_BUILD_BUILD_DIR: join(findCacheFolder("rust"), "test-crates") };
+  await promisify(execFile)(command, args, { cwd, env });
 }
 
 /** Builds the shim and the hooks in the user's cache, so that the CLI's tests can reuse them. */
