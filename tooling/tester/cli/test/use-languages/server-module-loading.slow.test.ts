@@ -1,12 +1,12 @@
 /** How the modules of a server are loaded, and what they see of the machine. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
-import { bin, glomers, glomersInChild, useTempDirectories } from "../utils/glomers.ts";
+import { bin, glomers, glomersInChild, installLibraries, useTempDirectories } from "../utils/glomers.ts";
 import { endIdleWorkers } from "../utils/warm-workers.ts";
 
 const createDirectory = useTempDirectories();
@@ -34,9 +34,7 @@ function toEsModule(preamble: string): string {
 function writeBesideLibraries(files: Files) {
   const directory = createDirectory();
   writeFiles(directory.path, files);
-  mkdirSync(join(directory.path, "node_modules"), { recursive: true });
-  const scope = "node_modules/@gossip-glomers";
-  symlinkSync(join(import.meta.dirname, "../..", scope), join(directory.path, scope));
+  installLibraries(directory.path);
   return directory;
 }
 

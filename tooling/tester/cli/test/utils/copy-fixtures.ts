@@ -1,15 +1,18 @@
 /**
  * Vitest's global setup: copies the fixtures to a small project of their own. A program's inputs are its whole
  * package, so inside the CLI's package every `challenges` would read a thousand files.
+ *
+ * The project has installed copies of our libraries. A linked library counts as the user's source code, so a
+ * command would follow the link and read much of this repository.
  */
 import {
   chmodSync,
+  copyFileSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
   realpathSync,
   rmSync,
-  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,8 +23,11 @@ import type { TestProject } from "vitest/node";
 declare module "vitest" {
   interface ProvidedContext {
     fixturesFolder: string;
+    librariesFolder: string;
   }
 }
+
+const LIBRARY_SCOPE = "node_modules/@gossip-glomers";
 
 /** Returns the teardown. */
 export function setup(project: TestProject): () => void {
@@ -31,9 +37,19 @@ export function setup(project: TestProject): () => void {
   makeScriptsExecutable(fixturesFolder);
   copyFolder(join(import.meta.dirname, "../variants"), join(folder, "test/variants"));
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-  symlinkSync(join(import.meta.dirname, "../../node_modules"), join(folder, "node_modules"));
+  const librariesFolder = join(folder, LIBRARY_SCOPE);
+  copyLibraries(librariesFolder);
+  project.provide("librariesFolder", librariesFolder);
   project.provide("fixturesFolder", fixturesFolder);
   return () => rmSync(folder, { recursive: true, force: true });
+}
+
+function copyLibraries(folder: string): void {
+  for (const name of ["protocol", "kv-client"]) {
+    const source = join(import.meta.dirname, "../..", LIBRARY_SCOPE, name);
+    copyFolder(join(source, "dist"), join(folder, name, "dist"));
+    copyFileSync(join(source, "package.json"), join(folder, name, "package.json"));
+  }
 }
 
 /** Some unpackers of a ZIP drop the execute bits. */

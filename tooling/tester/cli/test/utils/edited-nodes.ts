@@ -2,11 +2,11 @@
  * A metamorphic test: a harmless edit changes neither a node's exit code nor its kind of failure. If the edit sends no
  * message, the faulty expression stays on the screen too.
  */
-import { readFileSync, symlinkSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
-import { allowProcessRun, fixture, glomers } from "./glomers.ts";
+import { allowProcessRun, fixture, glomers, installLibraries } from "./glomers.ts";
 import { EDITS, replace, type Style } from "./harmless-edits.ts";
 import { canTest } from "./languages.ts";
 
@@ -136,8 +136,7 @@ function createNodeProject({ file, style, bug }: TestedNode) {
     [entry]: readFileSync(fixture(file)),
     ...(style === "javascript" && { "wire.mjs": readFileSync(fixture("lost-values/wire.mjs")) }),
   });
-  if (style === "library")
-    symlinkSync(join(import.meta.dirname, "../../node_modules"), join(folder, "node_modules"));
+  if (style === "library") installLibraries(folder);
   if (bug !== undefined) replace(folder, entry, ...bug);
   return { folder, entry, style };
 }

@@ -38,6 +38,12 @@ export function variant(name: string): string {
   return fixture(join("..", "variants", `${name}.mjs`));
 }
 
+/** Installs our two libraries in a project. As with pnpm, its `node_modules` links to a shared copy. */
+export function installLibraries(folder: string): void {
+  mkdirSync(join(folder, "node_modules"), { recursive: true });
+  symlinkSync(inject("librariesFolder"), join(folder, "node_modules/@gossip-glomers"));
+}
+
 export type { CliResult };
 
 export interface TempDirectory {

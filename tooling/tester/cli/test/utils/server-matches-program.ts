@@ -1,15 +1,15 @@
 /** Runs a server of `fixtures/both-forms.mjs` as a module and as a program. */
-import { copyFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect } from "vitest";
-import { fixture, glomers } from "./glomers.ts";
+import { fixture, glomers, installLibraries } from "./glomers.ts";
 
 export const FORMS = ["server.mjs", "bin.mjs"];
 
 export function createBothForms(name: string): string {
   const path = createProject({});
-  symlinkSync(join(import.meta.dirname, "../../node_modules"), join(path, "node_modules"));
+  installLibraries(path);
   copyFileSync(fixture("both-forms.mjs"), join(path, "servers.mjs"));
   const server = `import { ${name} } from "./servers.mjs";\nexport const server = ${name};\n`;
   const bin = [

@@ -1,21 +1,18 @@
 /** Helpers for tests that give `simulate` a module in a user's project. */
-import { mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished } from "vitest";
 import type { AnyWorkload, SimulateOptions } from "../../src/simulate/api.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
-import { readStoredText } from "./glomers.ts";
+import { installLibraries, readStoredText } from "./glomers.ts";
 
-/** Creates a project in which the library is installed, and the CLI's package stands in for `glomers`. */
+/** Creates a project in which the libraries are installed, and the CLI's package stands in for `glomers`. */
 export function createLibraryProject(files: Readonly<Record<string, string>>): string {
   const folder = createProject({ "package.json": { type: "module" }, ...files });
-  const scope = join(folder, "node_modules/@gossip-glomers");
-  mkdirSync(scope, { recursive: true });
-  const cliPackage = join(import.meta.dirname, "../..");
-  symlinkSync(join(cliPackage, "node_modules/@gossip-glomers/protocol"), join(scope, "protocol"));
-  symlinkSync(cliPackage, join(folder, "node_modules/glomers"));
+  installLibraries(folder);
+  symlinkSync(join(import.meta.dirname, "../.."), join(folder, "node_modules/glomers"));
   return folder;
 }
 

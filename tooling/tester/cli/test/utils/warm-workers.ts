@@ -5,24 +5,24 @@
  */
 
 import { GO } from "@gossip-glomers/go";
-import type { LoadableProgram } from "@gossip-glomers/host/loadable-program";
 import type { Runtime } from "@gossip-glomers/host/runtime";
-import type { SimulationWorker, WorkerOptions } from "@gossip-glomers/host/worker/simulation-worker";
-import { WorkerPool } from "@gossip-glomers/host/worker/worker-pool";
+import type { SimulationWorker } from "@gossip-glomers/host/worker/simulation-worker";
+import { type PoolOptions, WorkerPool } from "@gossip-glomers/host/worker/worker-pool";
 import { JAVASCRIPT } from "@gossip-glomers/javascript/runtimes/program";
 import { SERVER } from "@gossip-glomers/javascript/runtimes/server";
 import { PYTHON } from "@gossip-glomers/python";
 import { RUST } from "@gossip-glomers/rust";
 
-type Language = LoadableProgram["language"];
+const RUNTIMES: readonly Runtime[] = [GO, JAVASCRIPT, PYTHON, RUST, SERVER];
 
-const RUNTIMES: readonly (readonly [Language, Runtime])[] = [
-  ["go", GO],
-  ["javascript", JAVASCRIPT],
-  ["python", PYTHON],
-  ["rust", RUST],
-  ["server", SERVER],
-];
+/**
+ * Stands in for the worker that a command starts before it builds a program. Only the build shows which kind
+ * of worker a server needs, and the command would end a warm worker of the wrong kind.
+ */
+const PLACEHOLDER: SimulationWorker = Object.create(null, {
+  program: { value: null },
+  end: { value: () => {} },
+});
 
 /** The latest pool for each kind of worker. */
 const pools = new Map<string, WorkerPool>();
@@ -31,21 +31,20 @@ const pools = new Map<string, WorkerPool>();
  * Returns the key for `pools`. It includes the limits and the server's environment variables, because a
  * reused worker keeps both.
  */
-function describeWorker(language: Language, { limits }: WorkerOptions, env: object = {}): string {
-  return JSON.stringify([language, limits, env]);
+function describeWorker({ program, limits }: PoolOptions): string {
+  return JSON.stringify([program.language, program.hasRealFiles === true, limits, program.env ?? {}]);
 }
 
 export function keepWorkersWarm(): void {
+  for (const runtime of RUNTIMES) runtime.takeIdleWorker = () => PLACEHOLDER;
   const { create } = WorkerPool;
-  WorkerPool.create = async (options, worker) => {
-    const pool = await create(options, worker);
-    pools.set(describeWorker(pool.program.language, options, pool.program.env), pool);
+  WorkerPool.create = async (options, given) => {
+    const key = describeWorker(options);
+    const worker = given === PLACEHOLDER ? pools.get(key)?.takeIdleWorker() : given;
+    const pool = await create(options, worker ?? undefined);
+    pools.set(key, pool);
     return pool;
   };
-  for (const [language, runtime] of RUNTIMES) {
-    runtime.takeIdleWorker = (options, env): SimulationWorker | null =>
-      pools.get(describeWorker(language, options, env))?.takeIdleWorker() ?? null;
-  }
 }
 
 /** Call this before a test that needs a new worker, and after one whose server changes the worker's globals. */
