@@ -2,7 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { createFolder, glomers } from "../utils/built-cli.ts";
+import { createFolder } from "../utils/built-cli.ts";
+import { runLine } from "../utils/glomers.ts";
 
 const HISTORY = `; The reply has another accent than the request.
 {:type :invoke :f :echo :value "é" :process 0}
@@ -40,21 +41,21 @@ describe.each([
   { file: "accents.ts", text: WORKLOAD, command: "check history.edn -w ./accents.ts", shown: "in è is" },
   { file: "glomers.json", text: CONFIG, command: "challenges --list", shown: "écho.mjs" },
 ])("$command", ({ file, text, command, shown }) => {
-  function runOn(bytes: Buffer) {
+  async function runOn(bytes: Buffer) {
     const folder = createFolder({ "history.edn": HISTORY, [file]: "", "écho.mjs": "" });
     writeFileSync(join(folder, file), bytes);
-    const { code, out, err } = glomers(folder, command);
+    const { code, out, err } = await runLine(folder, command);
     return { code, text: `${out}${err}`.replaceAll(folder, "") };
   }
 
-  it.each(ENCODINGS)("gives the same result for a file that was saved %s", (_, encode) => {
-    const expected = runOn(Buffer.from(text));
+  it.each(ENCODINGS)("gives the same result for a file that was saved %s", async (_, encode) => {
+    const expected = await runOn(Buffer.from(text));
     expect(expected.text).toContain(shown);
-    expect(runOn(encode(text))).toEqual(expected);
+    expect(await runOn(encode(text))).toEqual(expected);
   });
 
-  it("names the file and the cause if it was saved in a code page", () => {
-    const result = runOn(Buffer.from(text, "latin1"));
+  it("names the file and the cause if it was saved in a code page", async () => {
+    const result = await runOn(Buffer.from(text, "latin1"));
     expect(result.text.replace(/\s+/g, " ")).toMatch(
       new RegExp(`${file}.* cannot be read: it is neither UTF-8`),
     );

@@ -87,7 +87,7 @@ test("failures groups the runs of one model by the operation that was wrong, and
   ];
   for (const model of models) {
     writeFileSync(join(path, "lock.ts"), model);
-    await glomers(path, "sweep", ...SERVER, "--seeds", "2", "--budget", "0");
+    await glomers(path, "sweep", ...SERVER, "--seeds", "2", "--budget", "0", "--jobs", "1");
   }
   const { out } = await glomers(path, "failures");
   expect(out.match(/^### .*/gm)?.toSorted()).toEqual([
@@ -235,7 +235,8 @@ describe("the examples", () => {
     writeFileSync(join(path, "copy.ts"), (await glomers(path, "workloads", name)).out);
     const histories: string[] = [];
     for (const workload of [name, "copy.ts"]) {
-      await glomers(path, "test", ...SERVER, "-w", workload, "--time-limit", "2", "--seed", "1");
+      // With --json, a failure is not shrunk.
+      await glomers(path, "test", ...SERVER, "-w", workload, "--time-limit", "2", "--seed", "1", "--json");
       histories.push(readFileSync(join(path, "store/latest/history.edn"), "utf8"));
       rmSync(join(path, "store"), { recursive: true });
     }

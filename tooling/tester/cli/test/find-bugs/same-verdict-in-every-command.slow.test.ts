@@ -25,7 +25,7 @@ const ASSERT = 'import assert from "node:assert"; let count = 0;';
 
 const SUBJECT = ["-w", "echo", "--module", "node.js"];
 const TEST = ["test", ...SUBJECT, "--node-count", "1", "--time-limit", "2", "--seed", "1"];
-const SWEEP = ["sweep", ...SUBJECT, "--seeds", "2", "--time-limit", "2", "--budget", "0"];
+const SWEEP = ["sweep", ...SUBJECT, "--seeds", "2", "--time-limit", "2", "--budget", "0", "--jobs", "1"];
 const OPERATIONS = ["0", "0.1", "0.2"].flatMap((time) => ["--at", `${time}s n0 echo "a"`]);
 const EXPLORE = ["explore", ...SUBJECT, "--node-count", "1", ...OPERATIONS];
 const CHALLENGES = ["challenges", "1", "--virtual", "--module", "node.js", "--seed", "1"];
@@ -119,9 +119,15 @@ test.each<[part: string, mistake: string, task: Task]>([
   const partition = nodes > 1 ? ["--at", "2s cut n0"] : [];
 
   const codes = {
-    test: await run(`test ${subject} --node-count ${nodes} --time-limit 4 --rate 50 --seed 1`, ...partition),
+    // With --json, a failure is not shrunk.
+    test: await run(
+      `test ${subject} --node-count ${nodes} --time-limit 4 --rate 50 --seed 1 --json`,
+      ...partition,
+    ),
     check: await run("check store/latest"),
-    sweep: await run(`sweep ${subject} --node-counts ${nodes} --seeds 3 --time-limit 4 --rate 50 --budget 0`),
+    sweep: await run(
+      `sweep ${subject} --node-counts ${nodes} --seeds 3 --time-limit 4 --rate 50 --budget 0 --jobs 1`,
+    ),
     explore: await run(
       `explore ${subject} --node-count ${nodes} --steps 3`,
       ...operations.flatMap((line) => ["--at", line]),

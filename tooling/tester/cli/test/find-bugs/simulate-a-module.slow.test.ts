@@ -143,10 +143,8 @@ test("the test that a shrunk failure offers fails with the bug, and passes after
     }),
     "server.mjs": correct.replace('{ mode: "periodically" }', '{ mode: "once" }'),
   });
-  await glomers(
-    folder,
-    ..."test -w broadcast --module server.mjs --loss 0.5 --time-limit 2 --seed 1".split(" "),
-  );
+  const args = "test -w broadcast --module server.mjs --node-count 2 --seed 1".split(" ");
+  await glomers(folder, ...args, "--at", "0-2s lose n0->n1", "--at", "1s n0 broadcast 7");
   expect((await glomers(folder, "shrink", "store/latest")).out).toContain("test.txt");
   copyFileSync(join(folder, "store/latest/test.txt"), join(folder, "bug.test.mjs"));
   const runTest = () => spawnSync(process.execPath, ["bug.test.mjs"], { cwd: folder, encoding: "utf8" });

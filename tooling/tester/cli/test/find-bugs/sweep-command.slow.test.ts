@@ -20,16 +20,20 @@ const HEARTBEATS = `if (body.type === "heartbeat") return;
   const heartbeat = JSON.stringify({ src: dest, dest, body: { type: "heartbeat" } });
   if (body.type === "init") setInterval(() => console.log(heartbeat), 50);`;
 
+/** A second job starts another worker, which takes longer than a short sweep. */
+const ONE_JOB = ["--jobs", "1"];
+
 /** Sweeps a module in `fixtures` with broadcast, without shrinking. `args` override these options. */
 function sweep(path: string, module: string, ...args: readonly string[]): Promise<CliResult> {
-  const defaults = ["-w", "broadcast", "--time-limit", "4", "--budget", "0"];
+  const defaults = ["-w", "broadcast", "--time-limit", "4", "--budget", "0", ...ONE_JOB];
   return glomers(path, "sweep", ...defaults, "--module", fixture(module), ...args);
 }
 
 describe("a sweep", () => {
   it("catches a server that never retransmits, and prints commands that replay the runs exactly", async () => {
     const { path } = createDirectory();
-    const { code, out, err } = await sweep(path, "send-once.mjs", "--seeds", "200", "--max-failures", "2");
+    const search = ["--seeds", "200", "--max-failures", "2", "--jobs", "2"];
+    const { code, out, err } = await sweep(path, "send-once.mjs", ...search);
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     const failures = [
       ...out.matchAll(/── seed (\d+)\nINVALID .*\n(?: {9}.*\n)*Store {7}(.*)\nAgain {7}glomers (.*)\n/g),
@@ -88,7 +92,7 @@ describe("a sweep", () => {
     writeFileSync(join(path, "slow.mjs"), source);
     const args =
       "-w unique-ids --module slow.mjs --rate 50 --node-counts 1 --faults none --time-limit 1 --seeds 16";
-    const { code, out } = await glomers(path, "sweep", ...args.split(" "));
+    const { code, out } = await glomers(path, "sweep", ...ONE_JOB, ...args.split(" "));
     expect(code, out).toBe(exitCode.valid);
   });
 
@@ -113,7 +117,7 @@ describe("a sweep", () => {
     writeFileSync(join(path, "store.mjs"), source);
     const args =
       "-w lin-kv --module store.mjs --node-counts 1 --faults none --time-limit 3 --max-failures 1 --budget 0";
-    const { code, out, err } = await glomers(path, "sweep", ...args.split(" "));
+    const { code, out, err } = await glomers(path, "sweep", ...ONE_JOB, ...args.split(" "));
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     const command = /^Again +glomers (.*)$/m.exec(out)?.[1]?.split(" ") ?? [];
     expect(command).toContain("--own-keys");
@@ -126,6 +130,7 @@ describe("a sweep", () => {
       createDirectory().path,
       "sweep",
       ...args,
+      ...ONE_JOB,
       "--faults",
       "partition",
       "--budget",
@@ -171,7 +176,7 @@ describe("a sweep", () => {
   it("prints the same output twice, apart from timings", async () => {
     const { path } = createDirectory();
     const again = async () => {
-      const { out } = await sweep(path, "send-once.mjs", "--seeds", "6");
+      const { out } = await sweep(path, "send-once.mjs", "--seeds", "6", "--jobs", "2");
       // Progress lines appear only if the sweep takes long enough.
       return out.replaceAll(/^Store.*$|^\d+ of \d+ seeds .*\n|\. {3}.* runs\/s.*$/gm, "");
     };
@@ -210,6 +215,8 @@ describe("failures", () => {
       "send-once.mjs",
       "--node-counts",
       "2",
+      "--time-limit",
+      "1",
       "--max-failures",
       "3",
       "--budget",
@@ -293,7 +300,7 @@ createInterface({ input: process.stdin }).on("line", (line) => {
     const { path } = createDirectory();
     writeFileSync(join(path, "node.mjs"), deadAfterRestart);
     const args = "-w echo --module node.mjs --node-counts 1 --faults kill --time-limit 4 --seeds 1";
-    const { code, out } = await glomers(path, "sweep", ...args.split(" "), "--budget", "3600");
+    const { code, out } = await glomers(path, "sweep", ...ONE_JOB, ...args.split(" "), "--budget", "3600");
     expect(code).toBe(exitCode.invalid);
     const commands = out.match(/^Again .*$/gm) ?? [];
     expect(commands.map((command) => command.includes(" --no-final-phase "))).toEqual([false, false]);

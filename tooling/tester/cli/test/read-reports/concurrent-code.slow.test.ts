@@ -133,9 +133,9 @@ serve({
   test.skipIf(!hasGo)("is listed although a key's call creates the map that it indexes", async () => {
     const lazy =
       "var p *struct{ m map[int]int }\nf := func() int { p = &struct{ m map[int]int }{map[int]int{}}; return 0 }\np.m[f()] = 1\n";
-    await report("stale-counts.go", ["challenges", "4"], (source) =>
-      source.replace("n.Run()", `${lazy}n.Run()`),
-    );
+    // The add arrives while the first tick waits for n1.
+    const args = ["test", ...script("g-counter", 2, "0.35s n0 add 3"), "--latency", "90"];
+    await report("stale-counts.go", args, (source) => source.replace("n.Run()", `${lazy}n.Run()`));
   });
 
   test("is shown on the node that the cause names, and loses an add other than 0", async () => {
@@ -298,12 +298,10 @@ test("a long report without such a line ends with a pointer to the listing", asy
   );
 });
 
-test("a listing shows the whole of the library's warning", async () => {
+test("a listing shows the whole of a warning in the library's log", async () => {
+  const warning = 'The destination "0" is not a node ID. To loop over IDs, use for...of, not for...in.';
   const { listing } = await report("clear-outbox.ts", ["challenges", "3b"], (source) =>
-    source.replace(
-      "known.add(message);",
-      "for (const peer in node.peers) node.send(peer, share, { items: [] });",
-    ),
+    source.replace("known.add(message);", "node.log.warn(WARNING);").concat(`const WARNING = '${warning}';`),
   );
   expect(listing).toMatch(/logged: WARN .* not for\.\.\.in\./);
 });

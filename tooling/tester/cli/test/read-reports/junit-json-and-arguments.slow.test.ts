@@ -1,7 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { createFolder, createTemplate, ECHO, glomers, WRONG_ECHO } from "../utils/built-cli.ts";
+import { createFolder, createTemplate, ECHO, WRONG_ECHO } from "../utils/built-cli.ts";
+import { allowProcessRun, runLine } from "../utils/glomers.ts";
+
+allowProcessRun();
 
 /** Returns a folder with `history.edn`, in which each operation ends before the next one starts. */
 function writeHistory(...operations: readonly (readonly [f: string, value: string])[]): string {
@@ -11,31 +14,33 @@ function writeHistory(...operations: readonly (readonly [f: string, value: strin
   return createFolder({ "history.edn": lines.join("\n") });
 }
 
-function writeJunit(): string {
+async function writeJunit(): Promise<string> {
   const folder = createFolder({ "echo.mjs": WRONG_ECHO });
-  glomers(folder, "test -w echo --module echo.mjs --time-limit 2 --seed 1 --junit junit.xml");
+  await runLine(folder, "test -w echo --module echo.mjs --time-limit 2 --seed 1 --junit junit.xml");
   return readFileSync(join(folder, "junit.xml"), "utf8");
 }
 
-it("JUnit's testcase has a file and a line", () => {
-  expect(writeJunit()).toMatch(/<testcase [^>]*file="echo\.mjs" line="\d+"/);
+it("JUnit's testcase has a file and a line", async () => {
+  expect(await writeJunit()).toMatch(/<testcase [^>]*file="echo\.mjs" line="\d+"/);
 });
 
-it("JUnit's suite has the same name for every seed", () => {
-  expect(writeJunit()).toContain('<testsuite name="glomers test" ');
+it("JUnit's suite has the same name for every seed", async () => {
+  expect(await writeJunit()).toContain('<testsuite name="glomers test" ');
 });
 
-it("check accepts an option that does not apply to the workload", () => {
+it("check accepts an option that does not apply to the workload", async () => {
   const folder = writeHistory(["add", "1"], ["read", "[1]"]);
-  expect(glomers(folder, "check history.edn -w g-set --consistency-models read-committed").code).toBe(0);
+  expect((await runLine(folder, "check history.edn -w g-set --consistency-models read-committed")).code).toBe(
+    0,
+  );
 });
 
 it.each([
   ["register-stale-result", ["write", "[7 2]"], ["read", "[7 1]"]],
   ["register-double-cas", ["cas", "[7 [1 2]]"], ["cas", "[7 [1 3]]"]],
   ["register-value-never-written", ["read", "[7 1]"], ["read", "[7 9]"]],
-] as const)("--json has the headline %s", (id, second, third) => {
-  const { code, out } = glomers(
+] as const)("--json has the headline %s", async (id, second, third) => {
+  const { code, out } = await runLine(
     writeHistory(["write", "[7 1]"], second, third),
     "check history.edn -w lin-kv --json",
   );
@@ -43,9 +48,9 @@ it.each([
   expect(code).toBe(1);
 });
 
-it("a folder's own node is tested again after a run of an outside file", () => {
+it("a folder's own node is tested again after a run of an outside file", async () => {
   const folder = createTemplate("--lang js -w echo --empty");
   const outside = join(createFolder({ "echo.mjs": ECHO }), "echo.mjs");
-  expect(glomers(folder, `challenges 1 --module ${outside}`).code).toBe(0);
-  expect(glomers(folder, "challenges 1").code).toBe(1);
+  expect((await runLine(folder, `challenges 1 --module ${outside}`)).code).toBe(0);
+  expect((await runLine(folder, "challenges 1")).code).toBe(1);
 });

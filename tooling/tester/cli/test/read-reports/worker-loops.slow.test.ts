@@ -35,17 +35,16 @@ async function report(
   return { folder, out, marked, passages };
 }
 
-test.for(["queue_worker.py", "mailbox-worker.mjs"])(
-  "the turn that dropped a value after a timeout is listed whole, in %s",
-  async (file, { skip }) => {
-    skip(file.endsWith(".py") && !hasPython);
-    const { out, passages } = await report(file, ["challenges", "3c"]);
-    expect(passages, out).toContainEqual(expect.stringMatching(/parcel = \[9, 5\].*rpc.*\[9,5\].*\.put/s));
-  },
-);
+const DROPPING_TURN = expect.stringMatching(/parcel = \[9, 5\].*rpc.*\[9,5\].*\.put/s);
 
-test.skipIf(!hasPython)("a line that puts an item into a Python queue shows the item", async () => {
+test("the turn that dropped a value after a timeout is listed whole", async () => {
+  const { out, passages } = await report("mailbox-worker.mjs", ["challenges", "3c"]);
+  expect(passages, out).toContainEqual(DROPPING_TURN);
+});
+
+test.skipIf(!hasPython)("in Python, the dropping turn is listed whole, with the queued item", async () => {
   const { out, passages } = await report("queue_worker.py", ["challenges", "3c"]);
+  expect(passages, out).toContainEqual(DROPPING_TURN);
   expect(passages.join("\n"), out).toMatch(/put_nowait\(first\).*first = 9/);
 });
 

@@ -1,13 +1,11 @@
-/** Checks one design of each kind against Maelstrom's figures. The nightly test checks all, on five seeds. */
+/** Checks a passing and a failing design against Maelstrom's figures. The nightly test checks all, on five seeds. */
 import { splitShellWords } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { createTestDirectory, glomers } from "../utils/glomers.ts";
 import { DESIGNS, expectMaelstromFigures, measure, selectProgram } from "../utils/maelstrom-figures.ts";
 
 const TREE = "node.mjs tree 5 120";
-const WITHOUT_TIMER = "node.mjs tree 4 0";
 const HUB = "hub.mjs --delay 200";
-const KINDS = [TREE, WITHOUT_TIMER, HUB, "node.mjs random 3 350"];
 
 const OFFICIAL_TEST = "test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
 
@@ -17,7 +15,7 @@ async function print(command: string, program: string): Promise<string> {
   return out.replaceAll("\n", " ");
 }
 
-test.each(DESIGNS.filter(({ program }) => KINDS.includes(program)))(
+test.each(DESIGNS.filter(({ program }) => [TREE, HUB].includes(program)))(
   "$program gets Maelstrom's figures and verdict",
   (design) => expectMaelstromFigures(design, [1]),
 );

@@ -2,7 +2,8 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { createFolder, glomers } from "../utils/built-cli.ts";
+import { createFolder } from "../utils/built-cli.ts";
+import { runLine } from "../utils/glomers.ts";
 
 function copyRun(): string {
   const folder = createFolder();
@@ -11,12 +12,12 @@ function copyRun(): string {
   return folder;
 }
 
-it("the command that debug prints repeats a stored run with its date", () => {
+it("the command that debug prints repeats a stored run with its date", async () => {
   const folder = copyRun();
-  const [command = ""] = /test -.*/.exec(glomers(folder, "debug run n0").err) ?? [];
-  expect(glomers(folder, command).code).toBe(1);
+  const [command = ""] = /test -.*/.exec((await runLine(folder, "debug run n0")).err) ?? [];
+  expect((await runLine(folder, command)).code).toBe(1);
 });
 
-it("shrink repeats a stored run with its date", () => {
-  expect(glomers(copyRun(), "shrink run").code).toBe(1);
+it("shrink repeats a stored run with its date", async () => {
+  expect((await runLine(copyRun(), "shrink run")).code).toBe(1);
 });

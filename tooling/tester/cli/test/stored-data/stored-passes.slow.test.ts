@@ -2,7 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { createFolder, ECHO, glomers, HASHED_PROJECT, WRONG_ECHO, writeFiles } from "../utils/built-cli.ts";
+import { createFolder, ECHO, HASHED_PROJECT, WRONG_ECHO, writeFiles } from "../utils/built-cli.ts";
+import { runLine } from "../utils/glomers.ts";
 
 const PASS = { row: "1", args: [], msgsPerOp: 0 };
 
@@ -51,27 +52,28 @@ function createPassedProject(pass: unknown): string {
   });
 }
 
-const list = (folder: string): string => glomers(folder, "challenges 1 --list --module echo.mjs").out;
+const list = async (folder: string): Promise<string> =>
+  (await runLine(folder, "challenges 1 --list --module echo.mjs")).out;
 
-describe("a pass whose code is unknown", () => {
+describe("a pass whose code is unknown", async () => {
   it.each(Object.entries({ "no digest": "1", ...INCOMPARABLE_PASSES }))(
     "is listed as changed: %s",
-    (_, pass) => {
-      expect(list(createPassedProject(pass))).toContain("echo: changed");
+    async (_, pass) => {
+      expect(await list(createPassedProject(pass))).toContain("echo: changed");
     },
   );
 
-  it("keeps all its fields when a run rewrites the file", () => {
+  it("keeps all its fields when a run rewrites the file", async () => {
     const pass = INCOMPARABLE_PASSES["code files"];
     const folder = createPassedProject(pass);
-    expect(glomers(folder, "challenges 2 --module echo.mjs").code).toBe(1);
+    expect((await runLine(folder, "challenges 2 --module echo.mjs")).code).toBe(1);
     const record = JSON.parse(readFileSync(join(folder, "store/passed.json"), "utf8"));
     expect(record).toEqual({ "../echo.mjs": [pass], "/failed": expect.anything() });
   });
 });
 
-it.each(COMPARABLE_PASSES)("a pass of the same code is listed as passed: $digestMethod", (pass) => {
-  expect(list(createPassedProject(pass))).toContain("echo: passed");
+it.each(COMPARABLE_PASSES)("a pass of the same code is listed as passed: $digestMethod", async (pass) => {
+  expect(await list(createPassedProject(pass))).toContain("echo: passed");
 });
 
 it.each([
@@ -80,8 +82,8 @@ it.each([
   ["limits.json", "changed"],
   ["other.mjs", "passed"],
   ["report.xml", "passed"],
-])("after an edit of %s, a stored pass is listed as %s", (file, mark) => {
+])("after an edit of %s, a stored pass is listed as %s", async (file, mark) => {
   const folder = createPassedProject(COMPARABLE_PASSES.at(-1));
   writeFiles(folder, { [file]: `${WRONG_ECHO}// edited\n` });
-  expect(list(folder)).toContain(`echo: ${mark}`);
+  expect(await list(folder)).toContain(`echo: ${mark}`);
 });

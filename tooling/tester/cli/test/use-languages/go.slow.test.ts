@@ -8,6 +8,7 @@ import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { describeExecution, describeFact } from "@gossip-glomers/report/terminal";
 import { type LineFact, parseTrace } from "@gossip-glomers/trace";
 import { describe, expect, test } from "vitest";
+import { BUILD_NOTICE } from "../../src/program/show-build.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
 import { testAndCheck } from "../utils/go-programs.ts";
@@ -215,7 +216,9 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
       writeFileSync(join(path, "main.go"), "package main\n\nfunc main() { missing() }\n");
       const { code, out, err } = await glomers(path, "challenges", "1", "--module", ".");
       expect([code, out]).toEqual([exitCode.badArguments, "Program  --module .\n"]);
-      expect(err).toMatch(/^main\.go:3:15: undefined: missing\n +3 \| func main/);
+      // A build that takes long also prints its progress.
+      const errors = err.replaceAll(new RegExp(`^${BUILD_NOTICE}.*\\n`, "gm"), "");
+      expect(errors).toMatch(/^main\.go:3:15: undefined: missing\n +3 \| func main/);
     },
     GO_BUILD_TIMEOUT_MS,
   );

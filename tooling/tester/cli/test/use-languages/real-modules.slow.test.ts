@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";
-import { glomersInChild } from "../utils/glomers.ts";
+import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
 import { endIdleWorkers } from "../utils/warm-workers.ts";
 
@@ -41,7 +41,7 @@ async function listWarnings(server: string, options: Parameters<typeof simulate>
 
 function runCommand(source: string, command: string) {
   const folder = createLibraryProject({ "server.mjs": source });
-  return glomersInChild({}, folder, ...command.split(" "), "--module", "server.mjs");
+  return glomers(folder, ...command.split(" "), "--module", "server.mjs");
 }
 
 test("an unused import keeps the simulated disk, so a power loss shows a missing fsync", async () => {
@@ -102,7 +102,13 @@ test("explore falls back if only another order makes the call", async () => {
         return { echo };
       } });
     }`;
-  const { code, out, err } = await runCommand(source, "explore -w echo --node-count 2 --seed 1");
+  // The note goes to the process's own stderr.
+  const args = "explore -w echo --node-count 2 --seed 1 --module server.mjs".split(" ");
+  const { code, out, err } = await glomersInChild(
+    {},
+    createLibraryProject({ "server.mjs": source }),
+    ...args,
+  );
   expect(out + err).toContain("runs again with Node's real modules");
   expect(code).toBe(exitCode.valid);
 });
@@ -244,8 +250,8 @@ describe("a power loss with real files", () => {
     async (command) => {
       const folder = createLibraryProject({ "server.mjs": writeUnsyncedLog(USES_VM) });
       const args = `${command} -w broadcast --faults power-loss --module server.mjs --time-limit 20`;
-      expect((await glomersInChild({}, folder, ...args.split(" "))).code).toBe(exitCode.unknown);
-      expect((await glomersInChild({}, folder, "check", "store/latest")).code).toBe(exitCode.unknown);
+      expect((await glomers(folder, ...args.split(" "))).code).toBe(exitCode.unknown);
+      expect((await glomers(folder, "check", "store/latest")).code).toBe(exitCode.unknown);
     },
   );
 });

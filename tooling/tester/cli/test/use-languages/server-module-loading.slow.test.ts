@@ -1,9 +1,9 @@
 /** How the modules of a server are loaded, and what they see of the machine. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
+import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import { bin, glomers, glomersInChild, installLibraries, useTempDirectories } from "../utils/glomers.ts";
@@ -253,7 +253,10 @@ test.each([
   ["a whole program", "process.pid;"],
 ])("an exception at the top of a server for %s is marked, without a frame of ours", async (_, preamble) => {
   const files = { "server.mjs": toEsModule(`${preamble}\nconst size = config.size;`) };
-  const { code, err } = await glomers(writeBesideLibraries(files).path, ...listArguments(files));
+  // The path of a linked library has no `node_modules`, which makes its frames harder to recognise.
+  const path = createProject(files);
+  symlinkSync(join(import.meta.dirname, "../../node_modules"), join(path, "node_modules"));
+  const { code, err } = await glomers(path, ...listArguments(files));
   expect(err).toMatch(/^▶ +server\.mjs:3 +const size = config\.size;$/m);
   expect(err.match(/^ +at .*/gm)).toEqual(["    at server.mjs:3"]);
   expect(code).toBe(exitCode.badArguments);
@@ -468,7 +471,7 @@ test.each([
     "node_modules/sandbox/package.json": "{}",
     "node_modules/sandbox/index.js": 'module.exports = (code) => require("node:vm").runInNewContext(code);',
   });
-  const { code, out } = await glomersInChild({}, path, ...command.split(" "), "--module", "server.mjs");
+  const { code, out } = await glomers(path, ...command.split(" "), "--module", "server.mjs");
   expect(out.replace(/\s+/g, " ")).toContain("had real files");
   // This sweep writes no page.
   if (!command.startsWith("sweep"))
@@ -503,7 +506,7 @@ test.each<[when: string, preamble: string, bin: string, quote: string | null]>([
 test("challenges fails a server whose bin prints to stdout", async () => {
   const { path } = writeBesideLibraries({ "server.mjs": toEsModule(PRINTS_AT_LOAD), "bin.mjs": RUN_SERVER });
   const args = "challenges 2 --module server.mjs --virtual --json".split(" ");
-  const { code, out } = await glomersInChild({}, path, ...args);
+  const { code, out } = await glomers(path, ...args);
   expect(JSON.parse(out).tests[0].findings[0]).toMatchObject({ kind: "not-json" });
   expect(code).toBe(exitCode.invalid);
 });

@@ -3,7 +3,7 @@
  * message, the faulty expression stays on the screen too.
  */
 import { readFileSync } from "node:fs";
-import { extname, join } from "node:path";
+import { extname } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { allowProcessRun, fixture, glomers, installLibraries } from "./glomers.ts";

@@ -201,6 +201,16 @@ export function glomersWithEnv(
   return runInProcess({ env: { ...environment, ...overrides } }, directory, args);
 }
 
+/**
+ * Runs `glomers` in this process, and remembers programs in the directory's own `.state`.
+ *
+ * @param line - the arguments, separated by spaces
+ */
+export function runLine(directory: string, line: string): Promise<CliResult> {
+  const overrides = { XDG_STATE_HOME: join(directory, ".state"), JENKINS_URL: undefined };
+  return glomersWithEnv(overrides, directory, ...line.split(" "));
+}
+
 /** Runs `glomers` in this process, as if the solutions that come with it were in `installDirectory`. */
 export function glomersInstalledIn(
   installDirectory: string,
