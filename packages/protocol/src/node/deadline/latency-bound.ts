@@ -9,6 +9,12 @@
 /** A round trip has two random delays, so this is 20 times their mean. An exponential delay never gets that long. */
 const EXCESS_FACTOR = 10;
 
+/**
+ * The bound never exceeds this multiple of the slowest round trip. A round trip includes the receiver's time to
+ * reply, so without this limit, one call to a slow handler would make a fast network look slower than a timeout.
+ */
+const SLOWEST_RTT_FACTOR = 2;
+
 /** Fewer round trips may be equal by chance, so they do not show a fixed delay. */
 const MIN_SAMPLES = 3;
 
@@ -16,23 +22,25 @@ export class LatencyBound {
   #sampleCount = 0;
   #totalMs = 0;
   #minMs = Number.POSITIVE_INFINITY;
+  #maxMs = 0;
 
   /** Whether enough round trips have been measured to rely on the bound. */
   get isReliable(): boolean {
     return this.#sampleCount >= MIN_SAMPLES;
   }
 
-  /** The bound, or undefined before the first round trip. */
-  get maxLatencyMs(): number | undefined {
-    if (this.#sampleCount === 0) return undefined;
+  /** The bound, or 0 before the first round trip. */
+  get maxLatencyMs(): number {
+    if (this.#sampleCount === 0) return 0;
     const fixedMs = this.isReliable ? this.#minMs : 0;
     const excessMs = this.#totalMs / this.#sampleCount - fixedMs;
-    return fixedMs / 2 + EXCESS_FACTOR * excessMs;
+    return Math.min(fixedMs / 2 + EXCESS_FACTOR * excessMs, SLOWEST_RTT_FACTOR * this.#maxMs);
   }
 
   addSample(rttMs: number): void {
     this.#sampleCount += 1;
     this.#totalMs += rttMs;
     this.#minMs = Math.min(this.#minMs, rttMs);
+    this.#maxMs = Math.max(this.#maxMs, rttMs);
   }
 }

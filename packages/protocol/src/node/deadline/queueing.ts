@@ -69,8 +69,9 @@ export class QueueingBound {
    * @param elapsedMs the time since the request arrived
    */
   estimateAgeMs(blockedMs: number, elapsedMs: number): number {
-    // If no call has been answered yet, the network may be as slow as this request.
-    const maxLatencyMs = this.#latency.maxLatencyMs ?? (this.#hasCalled ? elapsedMs : 0);
+    // While few calls have been answered, the network may be as slow as this request.
+    const mayBeSlow = this.#hasCalled && !this.#latency.isReliable;
+    const maxLatencyMs = Math.max(this.#latency.maxLatencyMs, mayBeSlow ? elapsedMs : 0);
     return elapsedMs + Math.min(blockedMs, maxLatencyMs);
   }
 }
