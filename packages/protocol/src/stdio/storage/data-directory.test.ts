@@ -1,4 +1,12 @@
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  chmodSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { interceptSyncs, VolatileDisk } from "../../../test/volatile-disk.ts";
@@ -27,6 +35,13 @@ function save(...records: unknown[]): void {
 function recover(): unknown[] {
   return disk.openJournal().recover();
 }
+
+test("a private journal stays private after a restart", () => {
+  save(1);
+  chmodSync(disk.path, 0o600);
+  expect(recover()).toEqual([1]);
+  expect(statSync(disk.path).mode & 0o777).toBe(0o600);
+});
 
 describe("a power loss", () => {
   test("keeps the synced records", () => {

@@ -1,5 +1,5 @@
 /** One journal's file, from its recovery until it is closed. */
-import { closeSync, existsSync, fsyncSync, openSync, renameSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, fsyncSync, openSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { JournalFile } from "../../journal.ts";
 import { readChunks, splitLines, syncDirectory, writeFully } from "./file-io.ts";
@@ -123,7 +123,9 @@ export class LockedJournalFile implements JournalFile {
   #rewrite(content: Iterable<Buffer>): void {
     this.#closeDescriptor();
     this.#lock.assertHeld();
-    const descriptor = openSync(this.#lock.draftPath, "w");
+    // Keep the old file's permissions, because its owner may have made it private.
+    const mode = statSync(this.#path, { throwIfNoEntry: false })?.mode;
+    const descriptor = openSync(this.#lock.draftPath, "w", mode);
     this.#descriptor = descriptor;
     this.#end = 0;
     const write = (bytes: Buffer): void => {
