@@ -1,9 +1,9 @@
 /**
  * Challenge 3: reliable broadcast by anti-entropy gossip over a star, with batching.
  *
- * A node saves a value in its journal, acknowledges it, and sends it to the hub, which is the first node. The
- * hub collects values for a moment and sends each node one batch, so the cost per value falls as the load rises.
- * Nodes keep track of each other's version vectors, from which they see what to send or resend.
+ * A node saves a value in its journal, replies to the client, and sends the value to the hub, which is the first
+ * node. The hub collects values for a moment and sends each node one batch, so the cost per value falls as the
+ * load rises. Nodes keep track of each other's version vectors, from which they see what to send or resend.
  * If the hub is unreachable, another node takes over.
  *
  * `parts/cumulative-acks.ts` shows the batching in one file, and `parts/anti-entropy.ts` the version vectors.
