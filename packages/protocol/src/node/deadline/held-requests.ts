@@ -1,5 +1,5 @@
 /**
- * Finds the requests that timed out in Maelstrom's queue, on a node that cannot measure the network's latency.
+ * Finds the requests that timed out in Maelstrom's queue, if the node's calls do not rule out such a wait.
  *
  * A request that arrives right behind a peer's message, after 5 s of silence, has either waited for that long
  * or followed the message by chance. The rest of the burst tells which. Maelstrom removes a client that has timed

@@ -18,6 +18,9 @@ const SLOWEST_RTT_FACTOR = 2;
 /** Fewer round trips may be equal by chance, so they do not show a fixed delay. */
 const MIN_SAMPLES = 3;
 
+/** Three round trips can still be alike by chance. Ruling out a long delay takes more of them. */
+const MIN_SAMPLES_FOR_WORST_CASE = 10;
+
 export class LatencyBound {
   #sampleCount = 0;
   #totalMs = 0;
@@ -31,10 +34,18 @@ export class LatencyBound {
 
   /** The bound, or 0 before the first round trip. */
   get maxLatencyMs(): number {
-    if (this.#sampleCount === 0) return 0;
-    const fixedMs = this.isReliable ? this.#minMs : 0;
-    const excessMs = this.#totalMs / this.#sampleCount - fixedMs;
-    return Math.min(fixedMs / 2 + EXCESS_FACTOR * excessMs, SLOWEST_RTT_FACTOR * this.#maxMs);
+    return Math.min(this.#modelledMs, SLOWEST_RTT_FACTOR * this.#maxMs);
+  }
+
+  /** The longest latency that the measurements do not rule out, even if no round trip has come close to it. */
+  get worstCaseMs(): number {
+    return this.#sampleCount < MIN_SAMPLES_FOR_WORST_CASE ? Number.POSITIVE_INFINITY : this.#modelledMs;
+  }
+
+  get #modelledMs(): number {
+    if (!this.isReliable) return Number.POSITIVE_INFINITY;
+    const excessMs = this.#totalMs / this.#sampleCount - this.#minMs;
+    return this.#minMs / 2 + EXCESS_FACTOR * excessMs;
   }
 
   addSample(rttMs: number): void {

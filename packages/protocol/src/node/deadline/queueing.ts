@@ -30,9 +30,9 @@ export class QueueingBound {
   #hasSampledBurst = false;
   #hasCalled = false;
 
-  /** Whether the node's own calls show how slow the network is. */
-  get knowsLatency(): boolean {
-    return this.#latency.isReliable;
+  /** Returns the longest wait that the node's own calls do not rule out, given the result of `recordArrival`. */
+  findWorstWaitMs(blockedMs: number): number {
+    return Math.min(blockedMs, this.#latency.worstCaseMs);
   }
 
   /** Records a message's arrival, and returns how long the message may have been blocked in the queue. */
