@@ -172,7 +172,7 @@ export class Replica<T extends Json> {
     return { since: receiverVersion, known: this.version, upTo: completeUpTo, entries };
   }
 
-  /** Applies the new entries of a delta. Returns false if the delta was rejected or had nothing new. */
+  /** Applies a delta's new entries. Returns false if it was rejected, or its sender knows nothing new. */
   merge(delta: Delta<T>): boolean {
     const { since: presumedVersion, known: senderVersion, entries } = delta;
 
