@@ -283,7 +283,7 @@ describe("the cause", () => {
   });
 
   test("of batches that are collected but never sent is that nodes send nothing", async () => {
-    const { because } = await explainSolution("3e", [/for \(const \[neighbour, batch.*?;/s, ""]);
+    const { because } = await explainSolution("3e", [/node\.sendUntilAcknowledged\(.*?;/s, ""]);
     expect(because).toMatch(toPattern(phrase("no-messages-between-nodes", { node: ANY_WORD })));
   });
 
