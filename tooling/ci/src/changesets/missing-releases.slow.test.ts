@@ -114,7 +114,10 @@ test("only the root's script makes versions, and a break then reaches no user as
   execFileSync(process.execPath, ["tooling/release/src/versioning/bin.ts", "version"], options);
   for (const { manifest, folder } of publishedPackages(copy)) {
     expect(manifest).toMatchObject({ version: "2.0.0" });
-    expect(readFileSync(join(folder, "CHANGELOG.md"), "utf8")).toContain("Fix a bug.");
+    const changelog = readFileSync(join(folder, "CHANGELOG.md"), "utf8");
+    const isChanged = manifest.name === "@gossip-glomers/protocol";
+    expect(changelog.includes("Fix a bug.")).toBe(isChanged);
+    expect(changelog.includes("see the changelog of `@gossip-glomers/protocol`")).toBe(!isChanged);
   }
   expect(readManifest(join(copy, "package.json")).version).toBe("2.0.0-git");
 });

@@ -169,13 +169,14 @@ async function followPagesWithoutPeers(project: Project): Promise<void> {
 }
 
 /**
- * Checks that every changelog mentions the change, because every published package bundles protocol or has it
- * as a peer.
+ * Checks that protocol's changelog describes the change, and that every other changelog names protocol. Every
+ * published package bundles protocol or has it as a peer.
  */
 function checkChangelogs(project: Project): void {
   for (const name of names) {
     const [, newestEntry = ""] = readInstalledFile(project, name, "CHANGELOG.md").split(/^## /m);
-    assert.ok(newestEntry.includes(CHANGE), `The changelog of ${name} lacks the change: ${newestEntry}`);
+    const expected = name === "@gossip-glomers/protocol" ? CHANGE : "Update `@gossip-glomers/protocol`.";
+    assert.ok(newestEntry.includes(expected), `The changelog of ${name} lacks the change: ${newestEntry}`);
   }
 }
 
