@@ -26,6 +26,13 @@ test.each(FAILING_CALLS)("the definite error of %s escapes as error 13", async (
   expect(logged).toMatchObject([{ level: "warn", line: expect.stringContaining(".catch(forwardError)") }]);
 });
 
+test("the reply contains the text of the escaped error, and no advice", async () => {
+  const { reply } = await serve((node) => linKv(node).read("missing"));
+  expect(reply).toMatchObject({
+    text: 'key-does-not-exist (20): lin-kv: read "missing": key does not exist',
+  });
+});
+
 test.each(FAILING_CALLS)("forwardError passes on the error of %s", async (_, code, call, options) => {
   const { reply, logged } = await serve((node) => call(node).catch(forwardError), options);
   expect(reply).toMatchObject({ code });
