@@ -80,9 +80,7 @@ export async function exploreAndReport(
   if (hasCrashed || advice !== null || isTooShort) {
     printRun(baseline, storeRun(baseline, storage), context);
     if (advice !== null) output.print(`\n${advice}`);
-    // Even a valid baseline is no pass, because no other order was tried.
-    const code = exitCodeForOutcome(baseline.outcome);
-    return code === exitCode.valid ? exitCode.unknown : code;
+    return exitCodeForOutcome(baseline.outcome);
   }
 
   const again = buildRepeatCommand(context.argv, context.programArgs, seed, getCliName());

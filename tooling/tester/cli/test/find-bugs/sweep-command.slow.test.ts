@@ -233,13 +233,11 @@ describe("failures", () => {
     expect(out.includes("--at ")).toBe(budget !== "0");
   });
 
-  it("warns of a type of operation that succeeds only in the final phase", async () => {
+  it("does not pass if a type of operation succeeds only in the final phase of every run", async () => {
     const args = "-w lin-kv --node-counts 1 --seeds 3 --faults pause --json".split(" ");
     const { code, out } = await sweep(createDirectory().path, "refuses-cas.mjs", ...args);
-    expect(code).toBe(exitCode.valid);
-    expect(JSON.parse(out).tests[0].findings).toContainEqual(
-      expect.objectContaining({ kind: "never-ok", severity: "warning" }),
-    );
+    expect(code).toBe(exitCode.unknown);
+    expect(JSON.parse(out).tests[0].findings).toContainEqual(expect.objectContaining({ kind: "never-ok" }));
   });
 
   it("lists the seeds of a server for which one type of operation never succeeds, although only one run is stored", async () => {

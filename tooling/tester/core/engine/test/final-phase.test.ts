@@ -723,15 +723,18 @@ describe("a type of request that gets errors", () => {
     expect(results["valid?"]).toBe(true);
   });
 
-  test("passes if the leader has no client before the final phase", async () => {
+  test("does not fail if the leader has no client before the final phase", async () => {
     const server = refuseWhen(proxiedStore, ({ id }) => id !== "n2");
     const options = parseTestArguments([
       ..."-w lin-kv --module any --node-count 3 --concurrency 1".split(" "),
       "--at",
       "1s n0 write [1 1]",
     ]);
-    const { results } = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
-    expect(results["valid?"]).toBe(true);
+    const outcome = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
+    expect(outcome).toMatchObject({
+      judged: { valid: "unknown" },
+      results: { "final-phase": { "valid?": true } },
+    });
   });
 
   test("passes if a follower that refused the earlier questions has become the leader", async () => {
@@ -1147,16 +1150,17 @@ describe("a type of request that fails throughout the main phase", () => {
     ({ runtime }, type) => type === "cas" && runtime.now() < 4500,
   );
 
-  test("passes with a warning if it succeeds in the final phase", async () => {
-    const result = await run("-w lin-kv --node-count 1", server);
-    expect(summarize(result)).toEqual([true, "warning never-ok", "warning verdicts-differ"]);
+  test("leaves the verdict unknown if it succeeds in the final phase", async () => {
+    const { valid, findings } = await run("-w lin-kv --node-count 1", server);
+    expect(valid).toBe("unknown");
+    expect(findings.map(({ kind }) => kind)).toEqual(["never-ok", "verdicts-differ"]);
   });
 
-  test("passes if it timed out, and succeeds in the final phase", async () => {
+  test("leaves the verdict unknown if it timed out, and succeeds in the final phase", async () => {
     const slow = wrap(unreplicatedNodes["lin-kv"], ({ runtime }, type, next) =>
       type === "cas" && runtime.now() < 5000 ? new Promise(() => {}) : next(),
     );
-    expect((await run("-w lin-kv --node-count 1", slow)).valid).toBe(true);
+    expect((await run("-w lin-kv --node-count 1", slow)).valid).toBe("unknown");
   });
 
   test("fails in Maelstrom's test", async () => {

@@ -31,7 +31,10 @@ export function isMerelyUnavailable(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed" || sweepFailureCause(outcome) !== null) return false;
   const { valid, interrupted, listAnomalies } = outcome.judged;
   if (valid !== "unknown") return !valid;
-  return interrupted === null && listAnomalies().some(({ kind }) => kind === "nothing-checked");
+  const hasTestedTooLittle = listAnomalies().some(
+    ({ kind }) => kind === "nothing-checked" || kind === "never-ok",
+  );
+  return interrupted === null && hasTestedTooLittle;
 }
 
 export class SweepResults {

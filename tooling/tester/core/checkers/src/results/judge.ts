@@ -154,15 +154,15 @@ function judgeStats(run: Run, wholeRun: Run, options: JudgeOptions): PartVerdict
   const maelstrom = check((op) => isAcceptable(op) && !broken.has(op.f));
   if (maelstrom.valid === true && isRefusal === undefined) return maelstrom;
   const strict = check((op) => isExpected(op) && !broken.has(op.f));
-  // A short run, or one with a long fault, may give a correct node no chance before the final phase. The type
-  // stays in the analysis, so that the report warns of it.
+  // A short run, or one with a long fault, may give a correct node no chance before the final phase. A success
+  // in that phase is no pass either, because the phase has no faults and little latency.
   const isServedAtEnd =
     strict.valid === false &&
     strict.analysis?.kind === "stats" &&
     options.isOfficialTest !== true &&
     [...strict.analysis.neverOk.keys()].every((f) => succeedsInFinalPhase(f, wholeRun, isAnswer));
-  const definition = isServedAtEnd
-    ? { ...strict, valid: true, result: { ...strict.result, "served-only-at-end?": true } }
+  const definition: PartVerdict = isServedAtEnd
+    ? { ...strict, valid: "unknown", result: { ...strict.result, "served-only-at-end?": true } }
     : strict;
   return selectVerdict({ definition, maelstrom }, maelstromCompat);
 }
