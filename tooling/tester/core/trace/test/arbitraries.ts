@@ -1,10 +1,11 @@
 /** Arbitrary data, operations and events, for the property tests of this package. */
+
 import * as fc from "fast-check";
 import { type Datum, EdnList, EdnSymbol, Float, keyword, recordOf, Tagged } from "../src/datum.ts";
 import type { ExactJson } from "../src/exact-json.ts";
 import type { Operation } from "../src/operation.ts";
 import { WAIT_KINDS } from "../src/trace/concurrency.ts";
-import { DROP_REASONS, type NodeFault, type TraceEvent } from "../src/trace/events.ts";
+import { DROP_REASONS, type NodeFault, type TraceEvent, UNQUOTED_LINES } from "../src/trace/events.ts";
 
 const name: fc.Arbitrary<string> = fc.stringMatching(/^[a-z][a-z0-9-]{0,8}[?!]?$/);
 
@@ -111,6 +112,10 @@ const wait = fc.record({ on: fc.constantFrom(...WAIT_KINDS), callee: text, age: 
 const fault: fc.Arbitrary<NodeFault> = fc.oneof(
   fc.record({ fault: fc.constant<"not-json">("not-json"), line: text, reason: text }),
   fc.record({ fault: fc.constant<"malformed-message">("malformed-message"), line: text, reason: text }),
+  fc.record({
+    fault: fc.constant<"malformed-message">("malformed-message"),
+    unquoted: fc.constantFrom(...UNQUOTED_LINES),
+  }),
   fc.record({ fault: fc.constant<"unknown-address">("unknown-address"), line: text, address: text }),
   fc.record({
     fault: fc.constant<"late-reply">("late-reply"),

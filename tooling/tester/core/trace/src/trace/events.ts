@@ -253,7 +253,9 @@ export const MUTING_FAULTS: readonly NodeFault["fault"][] = [
  * - `envelope`: the envelope was invalid.
  * - `unknown`: the log gives no reason.
  */
-export type UnquotedLine = "body" | "no-object" | "empty" | "envelope" | "unknown";
+export const UNQUOTED_LINES = ["body", "no-object", "empty", "envelope", "unknown"] as const;
+
+export type UnquotedLine = (typeof UNQUOTED_LINES)[number];
 
 /** Where and when a timer was set. */
 export type TimerOrigin = {
