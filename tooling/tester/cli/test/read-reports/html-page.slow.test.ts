@@ -537,8 +537,13 @@ describe.runIf(hasBrowser)("the page", () => {
     await expect.poll(() => grid.getAttribute("aria-valuenow")).toBe(lastValue);
     await selectValue("ArrowLeft");
     expect(await page.locator(".case").count()).toBe(0);
-    await page.getByRole("button", { name: "Back to the first case" }).click();
+    const back = page.getByRole("button", { name: "Back to the first case" });
+    await back.press("Enter");
     await page.getByText(/^Case 1 of/).waitFor();
+    await page.locator("h1:focus").waitFor();
+    await page.getByRole("button", { name: "Next case" }).press("Enter");
+    await back.press("Enter");
+    await page.locator("h1:focus").waitFor();
   });
 
   it("calls no value missing in a correct run that was interrupted", async () => {
@@ -586,6 +591,30 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await page.locator("#shrunk button.time").count()).toBe(0);
     await page.locator("button.time").first().click();
     await page.waitForURL(/window=/);
+  });
+
+  it("shows the whole of a run whose rejected line Maelstrom did not quote", async () => {
+    const run = mkdtempSync(join(folder, "unquoted-"));
+    cpSync(new URL("../check-runs/crashed-maelstrom-runs/body-as-text", import.meta.url), run, {
+      recursive: true,
+    });
+    await openStoredRun(run);
+    expect(await page.locator("#messages tbody tr").textContent()).toContain("init");
+  });
+
+  it("says which part cannot be drawn, and shows the others", async () => {
+    const judged = await runUniqueIds(3);
+    const tab = await page.context().newPage();
+    await tab.addInitScript("CanvasRenderingContext2D.prototype.stroke = null");
+    await tab.goto(savePage(renderRunPage(folder, judged)));
+    expect(await tab.locator(".failure-notice").textContent()).toMatch(/^The timeline could not be shown/);
+    expect(await tab.locator(".story li").count()).toBeGreaterThan(0);
+    await tab.locator("#messages tbody tr").first().waitFor();
+
+    await tab.goto(savePage(renderPage(buildPageData(judged), gzipSync("no trace"))));
+    expect(await tab.locator(".failure-notice").textContent()).toMatch(/messages and logs.*line 1/);
+    expect(await tab.locator(".story li").count()).toBeGreaterThan(0);
+    await tab.close();
   });
 
   it("shows HTML from a node as text", async () => {

@@ -3,9 +3,10 @@
  */
 import "./style.css";
 import { type JSX, render } from "preact";
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useErrorBoundary, useMemo, useState } from "preact/hooks";
 import type { PageData } from "../page-data.ts";
 import { type EmbeddedTrace, loadEmbeddedTrace } from "./embedded-trace.ts";
+import { FailureNotice } from "./error-boundary.tsx";
 import { highlightLines } from "./finding/highlight.ts";
 import { Highlighter } from "./finding/source-line.tsx";
 import { cssFont, FONT_WEIGHTS } from "./font.ts";
@@ -26,14 +27,23 @@ Promise.allSettled(fonts).then(() => {
 
 function App(): JSX.Element {
   const [trace, setTrace] = useState<EmbeddedTrace | null>(null);
+  const [failure, setFailure] = useState<unknown>(null);
+  // The first screen needs no trace, so it can stay if the trace cannot be read or analysed.
+  const dropTrace = (error: unknown): void => {
+    reportError(error);
+    setFailure(error);
+    setTrace(null);
+  };
+  useErrorBoundary(dropTrace);
   useEffect(() => {
-    if (hasTrace) loadEmbeddedTrace().then(setTrace);
+    if (hasTrace) loadEmbeddedTrace().then(setTrace, dropTrace);
   }, []);
   const data = useMemo(() => (trace === null ? firstScreen : { ...firstScreen, logs: trace.logs }), [trace]);
   const [selection, select] = useUrlSelection();
   return (
     <Highlighter.Provider value={highlightLines}>
       <Page data={data} trace={trace} selection={selection} onSelect={select}>
+        {failure !== null && <FailureNotice name="The timeline, messages and logs" error={failure} />}
         {!hasTrace && (
           <p class="after">This run is too large for the page to include its timeline, messages and logs.</p>
         )}

@@ -26,10 +26,11 @@ import {
 } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/trace";
 import type { ComponentChildren, JSX } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import { listStepMessages } from "../code/failure.ts";
 import type { Headline, PageData } from "../page-data.ts";
 import type { LoadedTrace } from "./embedded-trace.ts";
+import { ErrorBoundary } from "./error-boundary.tsx";
 import { CaseView } from "./finding/case-view.tsx";
 import { type Case, describeOmissions, listCases, selectCase } from "./finding/cases.ts";
 import { ShrunkCase } from "./finding/shrunk-case.tsx";
@@ -83,7 +84,15 @@ export function Page(props: Props): JSX.Element {
     onSelect({ window });
     document.getElementById("run")?.scrollIntoView({ behavior: "smooth" });
   };
-  const showCase = (finding: number, other: number | null = null): void => onSelect(toCase(finding, other));
+  const firstScreen = useRef<HTMLElement>(null);
+  const showCase = (finding: number, other: number | null = null): void => {
+    const link = document.activeElement;
+    onSelect(toCase(finding, other));
+    // The new case may lack the link that opened it. Move the keyboard's focus to the new headline then.
+    requestAnimationFrame(() => {
+      if (link?.isConnected === false) firstScreen.current?.querySelector("h1")?.focus();
+    });
+  };
   // A value can be missing even in a valid run. Selecting it shows its finding instead of the success
   // message.
   const showMissingValue = (missing: string): void => {
@@ -102,37 +111,43 @@ export function Page(props: Props): JSX.Element {
         <span>{data.settings}</span>
         {data.seed !== null && <span>seed {data.seed}</span>}
       </header>
-      <section>
+      <section ref={firstScreen}>
         <Verdict valid={data.valid} failureLabel={missedLimit?.label ?? data.part?.label ?? null} />
         {data.caveat !== undefined && <p class="because">{data.caveat}</p>}
         {data.shrunk !== undefined && opensWithShrunkRun ? (
-          <ShrunkCase shrunk={data.shrunk} original={shownCase} />
+          <ErrorBoundary name="The shrunk run">
+            <ShrunkCase shrunk={data.shrunk} original={shownCase} />
+          </ErrorBoundary>
         ) : (
           <>
-            <h1>{headline}</h1>
+            <h1 tabIndex={-1}>{headline}</h1>
             {because !== "" && <p class="because">{because}</p>}
           </>
         )}
         {propagation !== null && (
-          <PropagationView
-            propagation={propagation}
-            samples={samples}
-            cause={because}
-            data={data}
-            onSelect={onSelect}
-          />
+          <ErrorBoundary name="The value's path">
+            <PropagationView
+              propagation={propagation}
+              samples={samples}
+              cause={because}
+              data={data}
+              onSelect={onSelect}
+            />
+          </ErrorBoundary>
         )}
         {shownCase !== null && (
-          <CaseView
-            shownCase={shownCase}
-            omissions={ways === null ? null : describeOmissions(ways, data.nodes, shownCase)}
-            data={data}
-            run={run}
-            onShowCase={showCase}
-            onShowSpan={run === null ? undefined : showSpan}
-            onStepHover={onStepHover}
-            onStepSelect={setSelectedStep}
-          />
+          <ErrorBoundary name="The diagram">
+            <CaseView
+              shownCase={shownCase}
+              omissions={ways === null ? null : describeOmissions(ways, data.nodes, shownCase)}
+              data={data}
+              run={run}
+              onShowCase={showCase}
+              onShowSpan={run === null ? undefined : showSpan}
+              onStepHover={onStepHover}
+              onStepSelect={setSelectedStep}
+            />
+          </ErrorBoundary>
         )}
         {unexplained !== null && (
           <p class="after">
@@ -145,21 +160,25 @@ export function Page(props: Props): JSX.Element {
       </section>
       {props.children}
       {coverage !== null && !isBrief && (
-        <ValueGrid coverage={coverage} selectedValue={gridValue} onSelectValue={showMissingValue} />
+        <ErrorBoundary name="The grid of values">
+          <ValueGrid coverage={coverage} selectedValue={gridValue} onSelectValue={showMissingValue} />
+        </ErrorBoundary>
       )}
       {run !== null && showsExplorer && (
-        <RunExplorer
-          data={data}
-          run={run}
-          ways={ways}
-          defaultQuery={timelineQuery}
-          stepMessage={stepMessage}
-          propagation={propagation}
-          showsSuccess={showsSuccess}
-          isBrief={isBrief}
-          selection={selection}
-          onSelect={onSelect}
-        />
+        <ErrorBoundary name="The timeline, messages and logs">
+          <RunExplorer
+            data={data}
+            run={run}
+            ways={ways}
+            defaultQuery={timelineQuery}
+            stepMessage={stepMessage}
+            propagation={propagation}
+            showsSuccess={showsSuccess}
+            isBrief={isBrief}
+            selection={selection}
+            onSelect={onSelect}
+          />
+        </ErrorBoundary>
       )}
     </Sources.Provider>
   );

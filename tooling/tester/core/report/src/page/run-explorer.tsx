@@ -5,6 +5,7 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { PageData } from "../page-data.ts";
 import { ConversationSection } from "./conversation-section.tsx";
+import { ErrorBoundary } from "./error-boundary.tsx";
 import { LogSection } from "./events/log-section.tsx";
 import { MessageSection } from "./events/message-section.tsx";
 import { followValue } from "./follow.ts";
@@ -81,7 +82,7 @@ export function RunExplorer(props: Props): JSX.Element {
             {data.isUntimed ? "the history has no times" : "the run's messages were not recorded"}.
           </p>
         ) : (
-          <>
+          <ErrorBoundary name="The timeline">
             <Toolbar
               tracks={tracks}
               span={span}
@@ -101,20 +102,26 @@ export function RunExplorer(props: Props): JSX.Element {
               onSpanChange={(window) => onSelect({ window })}
               onQueryChange={setQuery}
             />
-          </>
+          </ErrorBoundary>
         )}
       </section>
       {!props.isBrief && (
         <>
           <MetricsSection metrics={data.metrics} />
-          <ConversationSection run={run} />
-          <MessageSection
-            run={run}
-            followedId={props.stepMessage}
-            window={selection.window}
-            onShowTime={showTime}
-          />
-          <LogSection run={run} untimedLogs={data.logs} window={selection.window} onShowTime={showTime} />
+          <ErrorBoundary name="The table of message types">
+            <ConversationSection run={run} />
+          </ErrorBoundary>
+          <ErrorBoundary name="The messages">
+            <MessageSection
+              run={run}
+              followedId={props.stepMessage}
+              window={selection.window}
+              onShowTime={showTime}
+            />
+          </ErrorBoundary>
+          <ErrorBoundary name="The logs">
+            <LogSection run={run} untimedLogs={data.logs} window={selection.window} onShowTime={showTime} />
+          </ErrorBoundary>
           {data.replay !== null && <CommandSection heading="Repeat this run" hint={data.replay} />}
           {data.debug !== null && <CommandSection heading="Debug one node" hint={data.debug} />}
           <FindingsSection findings={data.findings} />

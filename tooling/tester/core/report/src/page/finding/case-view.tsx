@@ -6,6 +6,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { PageData } from "../../page-data.ts";
 import { StepDetails } from "../details.tsx";
+import { ErrorBoundary } from "../error-boundary.tsx";
 import { clamp } from "../geometry.ts";
 import { LinearizationView } from "../linearization/linearization-view.tsx";
 import type { Span } from "../timeline/span.ts";
@@ -111,7 +112,9 @@ export function CaseView(props: Props): JSX.Element {
           </div>
           <div class="beside">
             {code !== undefined && selectedStep !== undefined && (
-              <StepExecutions step={selectedStep} listing={shownListing} code={code} run={run} />
+              <ErrorBoundary name="The code">
+                <StepExecutions step={selectedStep} listing={shownListing} code={code} run={run} />
+              </ErrorBoundary>
             )}
             {/* Announce details to screen readers when the user changes steps, but not when a case opens. */}
             <div aria-live={activeIndex === keyIndex ? "off" : "polite"}>
@@ -190,6 +193,7 @@ function CaseLinks({ shownCase: { finding, index, hasNext }, findings, onShowCas
           Next case
         </button>
       )}
+      {!hasNext && index > 0 && index + 1 < count && <span>The report only counts the other cases.</span>}
       {index > 0 && (
         <button type="button" class="link" onClick={() => onShowCase(finding)}>
           Back to the first case

@@ -27,7 +27,7 @@ export function ShrunkCase({
   );
   return (
     <div id="shrunk">
-      <h1>{headline}</h1>
+      <h1 tabIndex={-1}>{headline}</h1>
       {because !== "" && <p class="because">{because}</p>}
       <h2>{caption}</h2>
       {shownCase !== undefined && (

@@ -9,8 +9,8 @@ const DELTA_BY_KEY: ReadonlyMap<string, number> = new Map([
 ]);
 
 /**
- * Calls `onMove` with -1 or 1 for an arrow key. Applies when a button inside `ref` has focus, or when nothing
- * has focus. In the second case, Up and Down scroll the page instead if no step is left or the diagram is off
+ * Calls `onMove` with -1 or 1 for an arrow key. Applies when a button inside `ref` has focus, or when no
+ * control has. In the second case, Up and Down scroll the page instead if no step is left or the diagram is off
  * screen.
  */
 export function useArrowKeys(
@@ -24,11 +24,12 @@ export function useArrowKeys(
       const delta = DELTA_BY_KEY.get(key);
       if (delta === undefined || ctrlKey || metaKey || altKey || shiftKey) return;
       const isWithin = target instanceof HTMLButtonElement && ref.current?.contains(target) === true;
+      const isOnControl = target !== document.body && !(target instanceof HTMLHeadingElement);
       const isVertical = key === "ArrowUp" || key === "ArrowDown";
       const scrolls = isVertical && !(hasStep(delta) && isInSight(ref.current?.querySelector(".story")));
       // A page with a shrunk run has two diagrams. Ignore a key that was already handled, so that only one
       // diagram moves.
-      const isUnclaimed = target === document.body && !scrolls && !event.defaultPrevented;
+      const isUnclaimed = !isOnControl && !scrolls && !event.defaultPrevented;
       if (!isWithin && !isUnclaimed) return;
       event.preventDefault();
       onMove(delta);

@@ -136,13 +136,20 @@ type CanvasRef = RefObject<HTMLCanvasElement | null>;
 function useCanvas({ run, tracks, partitions, span, followed }: Props, layout: Layout): CanvasRef {
   const ref = useRef<HTMLCanvasElement>(null);
   const theme = useTheme();
+  // An error boundary does not see what an animation frame throws, so throw it again while rendering.
+  const [failure, setFailure] = useState<unknown>(null);
+  if (failure !== null) throw failure;
   useEffect(() => {
     const canvas = ref.current;
     if (canvas === null || layout.width === 0) return;
     const label = (index: number): string => labelOperation(run, index);
-    const frame = requestAnimationFrame(() =>
-      drawTimeline(canvas, { tracks, partitions, span, followed, theme, layout, labelOperation: label }),
-    );
+    const frame = requestAnimationFrame(() => {
+      try {
+        drawTimeline(canvas, { tracks, partitions, span, followed, theme, layout, labelOperation: label });
+      } catch (error) {
+        setFailure(error);
+      }
+    });
     return () => cancelAnimationFrame(frame);
   }, [run, tracks, partitions, span, followed, theme, layout]);
   return ref;
