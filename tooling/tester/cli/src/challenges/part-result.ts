@@ -36,7 +36,7 @@ export interface Report extends Result {
   readonly lead?: Headline;
   /** The rows that follow `lead` where a long report repeats it. */
   readonly reminder?: readonly string[];
-  /** If an extra test failed, explains why this challenge requires passing it. May be empty. */
+  /** Says how a failed extra test differs from the official one, and quotes the broken condition. May be empty. */
   readonly basis: string;
   /** Whether the explanation omits the fix, so that only the challenge's hints reveal it. */
   readonly withholdsRemedy?: boolean;

@@ -1,14 +1,21 @@
 /**
- * The Gossip Glomers challenges: Maelstrom's arguments for each, the limits on the challenge's page, and the
- * stricter targets that this project sets for its own solutions. Each entry is a part.
+ * The Gossip Glomers challenges: Maelstrom's arguments for each, the conditions for a pass, the limits on the
+ * challenge's page, and the stricter targets that this project sets for its own solutions. Each entry is a part.
  *
  * Source: https://fly.io/dist-sys/
  */
 import { OFFICIAL_TESTS } from "@gossip-glomers/engine/data";
-import type { MetricName } from "./metrics.ts";
+import {
+  type Check,
+  type Condition,
+  type ConditionId,
+  type PageCheck,
+  selectConditions,
+} from "./conditions.ts";
+import { formatMetric, type MetricName } from "./metrics.ts";
 
 /**
- * A condition on a metric. To pass, a run must also be valid. Validity includes the `--availability` check.
+ * A requirement on a metric. To pass, a run must also be valid. Validity includes the `--availability` check.
  */
 export type Requirement = Bound | Comparison;
 
@@ -37,15 +44,6 @@ interface Comparison {
   readonly means: string;
 }
 
-/**
- * A requirement that the challenge's page states, but that the official test does not check.
- *
- * - `own values`: a node answers a read from its own values, and does not keep them in a service.
- * - `partition tolerance`: the nodes stay correct under partitions, however slow they become.
- * - `own transactions`: a node completes a transaction without a service, or it is not totally available.
- */
-type Demand = "own values" | "partition tolerance" | "own transactions";
-
 export interface Part {
   /** For example `3d`. The suffix `+f` marks our own variant with partitions added. */
   readonly id: string;
@@ -54,10 +52,11 @@ export interface Part {
   readonly what: string;
   /** Maelstrom's arguments after `test`, without `--bin`. */
   readonly args: string;
+  /** What a pass requires, apart from the limits. */
+  readonly conditions: readonly Condition[];
   /** The official limits. Empty if a valid run is enough, and null if the challenge is not an official one. */
   readonly limit: readonly Requirement[] | null;
-  readonly demands?: readonly Demand[];
-  /** Set if this part inherits its `demands` from an earlier part's web page. Holds the earlier part's id. */
+  /** Set if this part inherits its conditions from an earlier part's web page. Holds the earlier part's id. */
   readonly buildsOn?: string;
   /** This project's targets. */
   readonly targets: readonly Requirement[];
@@ -70,12 +69,47 @@ const RECOVERS_FROM_HUB_LOSS = below(
   "a side that lost its hub recovers within 4 s",
 );
 
+const BROADCAST = selectConditions("values-arrive", "only-sent-values", "replies");
+
+const PARTITIONED_BROADCAST = selectConditions(
+  "values-survive-partitions",
+  "only-sent-values",
+  "own-values",
+  "replies",
+);
+
+const LOG = selectConditions(
+  "unique-offsets",
+  "rising-offsets",
+  "ordered-polls",
+  "only-sent-messages",
+  "messages-arrive",
+  "commits",
+  "replies",
+);
+
+const REPLICATED_TRANSACTIONS: readonly ConditionId[] = [
+  "availability",
+  "own-transactions",
+  "writes-arrive",
+  "all-steps",
+  "possible-reads",
+];
+
+/** The start of the sentence that describes each limit. */
+const LIMIT_SUBJECTS: { readonly [name in MetricName]?: string } = {
+  "msgs/op": "Messages between nodes per operation (msgs/op) stay",
+  "median latency": "The median latency stays",
+  "max latency": "The maximum latency stays",
+};
+
 export const PARTS: readonly Part[] = [
   {
     id: "1",
     challenge: "echo",
     what: "echo",
     args: OFFICIAL_TESTS.echo,
+    conditions: selectConditions("echo", "replies"),
     limit: [],
     targets: [],
   },
@@ -84,6 +118,7 @@ export const PARTS: readonly Part[] = [
     challenge: "unique-ids",
     what: "unique IDs under partitions",
     args: OFFICIAL_TESTS.uniqueIds,
+    conditions: selectConditions("unique-ids", "availability"),
     limit: [],
     targets: [atMost("server messages", 0)],
   },
@@ -92,6 +127,7 @@ export const PARTS: readonly Part[] = [
     challenge: "broadcast",
     what: "broadcast on one node",
     args: OFFICIAL_TESTS.singleNodeBroadcast,
+    conditions: BROADCAST,
     limit: [],
     targets: [],
   },
@@ -100,6 +136,7 @@ export const PARTS: readonly Part[] = [
     challenge: "broadcast",
     what: "broadcast on five nodes",
     args: OFFICIAL_TESTS.multiNodeBroadcast,
+    conditions: BROADCAST,
     limit: [],
     targets: [],
   },
@@ -108,8 +145,8 @@ export const PARTS: readonly Part[] = [
     challenge: "broadcast",
     what: "broadcast under partitions",
     args: OFFICIAL_TESTS.partitionedBroadcast,
+    conditions: PARTITIONED_BROADCAST,
     limit: [],
-    demands: ["own values"],
     // 3c has no official latency limit. Our target is loose enough for any working overlay network.
     targets: [
       below("max side latency", 2000, "a connected majority keeps exchanging values during a partition"),
@@ -120,8 +157,8 @@ export const PARTS: readonly Part[] = [
     challenge: "broadcast",
     what: "efficient broadcast, quick",
     args: OFFICIAL_TESTS.efficientBroadcast,
+    conditions: PARTITIONED_BROADCAST,
     limit: [below("msgs/op", 30), below("median latency", 400), below("max latency", 600)],
-    demands: ["own values", "partition tolerance"],
     targets: [atMost("msgs/op", 2), atMost("server bytes", 1.3e6), atMostInVirtualTime("max latency", 420)],
   },
   {
@@ -129,8 +166,8 @@ export const PARTS: readonly Part[] = [
     challenge: "broadcast",
     what: "efficient broadcast, frugal",
     args: OFFICIAL_TESTS.efficientBroadcast,
+    conditions: PARTITIONED_BROADCAST,
     limit: [below("msgs/op", 20), below("median latency", 1000), below("max latency", 2000)],
-    demands: ["own values", "partition tolerance"],
     buildsOn: "3d",
     targets: [
       atMost("msgs/op", 0.5),
@@ -143,8 +180,8 @@ export const PARTS: readonly Part[] = [
     challenge: "broadcast",
     what: "3d under partitions",
     args: `${OFFICIAL_TESTS.efficientBroadcast} --nemesis partition`,
+    conditions: PARTITIONED_BROADCAST,
     limit: null,
-    demands: ["own values"],
     targets: [atMost("msgs/op", 2.5), RECOVERS_FROM_HUB_LOSS],
   },
   {
@@ -152,8 +189,8 @@ export const PARTS: readonly Part[] = [
     challenge: "broadcast",
     what: "3e under partitions",
     args: `${OFFICIAL_TESTS.efficientBroadcast} --nemesis partition`,
+    conditions: PARTITIONED_BROADCAST,
     limit: null,
-    demands: ["own values"],
     targets: [atMost("msgs/op", 1.5), RECOVERS_FROM_HUB_LOSS],
   },
   {
@@ -161,6 +198,7 @@ export const PARTS: readonly Part[] = [
     challenge: "g-counter",
     what: "grow-only counter",
     args: OFFICIAL_TESTS.counter,
+    conditions: selectConditions("final-total", "possible-totals", "replies"),
     limit: [],
     targets: [
       atMost("msgs/op", 1.2),
@@ -173,6 +211,7 @@ export const PARTS: readonly Part[] = [
     challenge: "kafka",
     what: "log on one node",
     args: OFFICIAL_TESTS.singleNodeLog,
+    conditions: LOG,
     limit: [],
     targets: [],
   },
@@ -181,6 +220,7 @@ export const PARTS: readonly Part[] = [
     challenge: "kafka",
     what: "log on two nodes",
     args: OFFICIAL_TESTS.multiNodeLog,
+    conditions: LOG,
     limit: [],
     targets: [],
   },
@@ -189,6 +229,7 @@ export const PARTS: readonly Part[] = [
     challenge: "kafka",
     what: "efficient log",
     args: OFFICIAL_TESTS.multiNodeLog,
+    conditions: LOG,
     limit: [{ measure: "msgs/op", lessThanPart: "5b", means: "more efficient than 5b" }],
     targets: [atMost("msgs/op", 0.68), atMost("server bytes", 3e6), atMost("worst lag", 0.05)],
   },
@@ -197,6 +238,7 @@ export const PARTS: readonly Part[] = [
     challenge: "kafka",
     what: "5c under partitions",
     args: `${OFFICIAL_TESTS.multiNodeLog} --nemesis partition`,
+    conditions: LOG,
     limit: null,
     targets: [atMost("failed sends while cut", 0, "sends keep succeeding on both sides")],
   },
@@ -205,6 +247,13 @@ export const PARTS: readonly Part[] = [
     challenge: "txn",
     what: "transactions on one node",
     args: OFFICIAL_TESTS.singleNodeTransactions,
+    conditions: selectConditions(
+      "no-aborts",
+      "all-steps",
+      "possible-reads",
+      "writes-stay",
+      "read-uncommitted",
+    ),
     limit: [],
     targets: [],
   },
@@ -213,8 +262,8 @@ export const PARTS: readonly Part[] = [
     challenge: "txn",
     what: "read uncommitted under partitions",
     args: OFFICIAL_TESTS.readUncommitted,
+    conditions: selectConditions(...REPLICATED_TRANSACTIONS, "read-uncommitted"),
     limit: [],
-    demands: ["own transactions"],
     targets: [],
   },
   {
@@ -222,8 +271,8 @@ export const PARTS: readonly Part[] = [
     challenge: "txn",
     what: "read committed under partitions",
     args: OFFICIAL_TESTS.readCommitted,
+    conditions: selectConditions(...REPLICATED_TRANSACTIONS, "read-committed"),
     limit: [],
-    demands: ["own transactions"],
     // Traffic grows with the length of a partition, so the byte target allows for a partition that lasts the
     // whole run.
     targets: [
@@ -261,8 +310,39 @@ export function withoutVirtualTargets(part: Part): Part {
   return { ...part, targets: part.targets.filter((target) => !("isVirtual" in target)) };
 }
 
-export function hasDemand({ demands = [] }: Part, demand: Demand): boolean {
-  return demands.includes(demand);
+/** Whether the part's conditions ask for a check or for extra tests that the official test may lack. */
+export function hasDemand({ conditions }: Part, demand: PageCheck | "partition tolerance"): boolean {
+  if (demand === "partition tolerance")
+    return conditions.some(({ holdsUnderPartitions }) => holdsUnderPartitions);
+  return conditions.some(({ checks }) => checks.includes(demand));
+}
+
+/** Lists everything that a pass requires. */
+export function listConditions(part: Part): readonly Condition[] {
+  return [...part.conditions, ...listLimitConditions(part)];
+}
+
+/** Omits comparisons with another part, which only warn. */
+export function listLimitConditions({ limit }: Part): readonly Condition[] {
+  return (limit ?? []).filter((requirement) => "than" in requirement).map(toCondition);
+}
+
+/** Returns the condition that a failed check enforces. */
+export function findCondition(part: Part, check: Check | null | undefined): Condition | null {
+  if (check === null || check === undefined) return null;
+  return listConditions(part).find(({ checks }) => checks.includes(check)) ?? null;
+}
+
+/** Returns the condition of the first limit or target that a run has missed. */
+export function findMissedCondition(missed: readonly Requirement[]): Condition | null {
+  const bound = missed.find((requirement) => "than" in requirement);
+  return bound === undefined ? null : toCondition(bound);
+}
+
+function toCondition({ measure, relation, than }: Bound): Condition {
+  const subject = LIMIT_SUBJECTS[measure] ?? `The ${measure} stays`;
+  const text = `${subject} ${relation === "<" ? "below" : "at or below"} ${formatMetric(measure, than)}.`;
+  return { id: measure, text, checks: [measure] };
 }
 
 export function limitsLatency({ limit }: Part): boolean {

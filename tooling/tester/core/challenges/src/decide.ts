@@ -9,8 +9,9 @@
  * cannot run the program as a process does the challenge pass without it, marked as unconfirmed.
  */
 import type { Interference } from "./attempts/attempt.ts";
-import { listRequirements, type Part } from "./challenges.ts";
+import { findCondition, findMissedCondition, listRequirements, type Part } from "./challenges.ts";
 import { type CloseFigure, findCloseFigures } from "./close-figures.ts";
+import type { Condition } from "./conditions.ts";
 import { type Evidence, type MetricEntries, PROBLEMS_BY_STATUS } from "./evidence.ts";
 import { isAdvisory } from "./extra-tests.ts";
 import { type Grade, gradeRun } from "./grade.ts";
@@ -29,6 +30,11 @@ export interface Verdict extends Pick<Grade, "shortfalls" | "missed"> {
   readonly screenShortfalls: readonly string[];
   /** The run to show: the one that has failed, or else the official one. */
   readonly run: RunName;
+  /**
+   * The condition that the node broke in `run`. Null unless the part failed, and null if the run does not show
+   * which check failed, as on the real Maelstrom.
+   */
+  readonly condition: Condition | null;
   readonly violation: LabelledViolation | null;
   /** The metrics of the official test, if it ran. */
   readonly metrics: MetricEntries;
@@ -107,6 +113,7 @@ export function decide(part: Part, allEvidence: readonly Evidence[]): Verdict {
     shortfalls: failed === undefined ? misses : [appendRun(failed.problem, failed), ...misses],
     screenShortfalls: failed === undefined ? screenMisses : [describeForScreen(failed), ...screenMisses],
     missed: limits?.missed ?? [],
+    condition: null,
     violation: shown.violation ?? null,
     metrics: official?.metrics ?? shown.metrics.filter(([name]) => name === "availability"),
     isOverBudget: official?.isOverBudget === true,
@@ -115,7 +122,10 @@ export function decide(part: Part, allEvidence: readonly Evidence[]): Verdict {
   };
   if (facts.shortfalls.length > 0) {
     const { interference = null } = shown;
-    return { ...facts, outcome: interference === null ? "failed" : "not judged", interference };
+    if (interference !== null) return { ...facts, outcome: "not judged", interference };
+    const condition =
+      failed === undefined ? findMissedCondition(facts.missed) : findCondition(part, failed.check);
+    return { ...facts, outcome: "failed", condition, interference };
   }
 
   // Every run passed and met its limits. The only interference that such a run can have is a late reply.

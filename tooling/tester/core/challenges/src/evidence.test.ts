@@ -2,7 +2,7 @@ import { inVirtualTime, runAndJudge } from "@gossip-glomers/engine";
 import { parseTestArguments } from "@gossip-glomers/engine/data";
 import { broadcast, message, type Node } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
-import { hasEndedInStorm } from "./evidence.ts";
+import { hasEndedInStorm } from "./failed-check.ts";
 
 const gossip = message<{ message: number }, Record<string, never>>("gossip");
 

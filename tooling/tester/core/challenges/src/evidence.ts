@@ -1,12 +1,14 @@
 /** Reduces one run of a challenge to the facts that its verdict rests on. */
-import { hasFlood, provesBug } from "@gossip-glomers/checkers";
+import { provesBug } from "@gossip-glomers/checkers";
 import type { JudgedRun, TestOptions, UnexplainedOutcome } from "@gossip-glomers/engine/data";
 import { describeSuspension, getStatus, hasFailed, type Status } from "@gossip-glomers/engine/data";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import { isService, type MachineLoad, type TraceEvent } from "@gossip-glomers/trace";
 import type { Interference } from "./attempts/attempt.ts";
 import { hasDemand, listRequirements, type Part } from "./challenges.ts";
+import type { Check } from "./conditions.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
+import { findFailedCheck, hasEndedInStorm } from "./failed-check.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
 import { type ExtraTestVerdict, judgeExtraTest } from "./judge-extra-test.ts";
 import { examineLoad, excuseStart, type LoadEvidence } from "./machine-load.ts";
@@ -32,6 +34,8 @@ export interface Evidence extends LoadEvidence {
    * Why the run fails the challenge, in a few words, or null. `decide` checks performance limits separately.
    */
   readonly problem: string | null;
+  /** The check that found the problem. Null or omitted if the problem proves nothing about the nodes. */
+  readonly check?: Check | null;
   /** Why the run was aborted. An aborted run has the status `crashed` even if no node crashed. */
   readonly stoppedBy?: "failed setup" | "other error";
   readonly metrics: MetricEntries;
@@ -97,11 +101,18 @@ export function withLoad(
   return { ...evidence, machineLoad, ...examineLoad(machineLoad, outcome.judged) };
 }
 
-export function examineRun(
-  part: Part,
-  planned: PlannedRun,
-  { outcome, options }: { readonly outcome: UnexplainedOutcome; readonly options: TestOptions },
-): Evidence {
+interface FinishedRun {
+  readonly outcome: UnexplainedOutcome;
+  readonly options: TestOptions;
+}
+
+export function examineRun(part: Part, planned: PlannedRun, finished: FinishedRun): Evidence {
+  const evidence = collectFacts(part, planned, finished);
+  if (evidence.problem === null) return evidence;
+  return { ...evidence, check: evidence.violation?.check ?? findFailedCheck(finished.outcome) };
+}
+
+function collectFacts(part: Part, planned: PlannedRun, { outcome, options }: FinishedRun): Evidence {
   const status = getStatus(outcome);
   const { name: run, kind, budget } = planned;
   if (run === "no services") {
@@ -167,13 +178,6 @@ function examineExtraTest(
 function nameProblem(outcome: UnexplainedOutcome): string | null {
   const status = getStatus(outcome);
   return status === "unknown" && hasEndedInStorm(outcome) ? "storm" : PROBLEMS_BY_STATUS[status];
-}
-
-/** Whether the run was stopped before its verdict, and had a message storm. */
-export function hasEndedInStorm(outcome: UnexplainedOutcome): boolean {
-  if (outcome.kind === "crashed") return false;
-  const { interrupted, wasSuspended, run } = outcome.judged;
-  return interrupted !== null && wasSuspended !== true && hasFlood(run);
 }
 
 /** Returns the standard metrics, plus the trace-derived metrics that the challenge requires. */

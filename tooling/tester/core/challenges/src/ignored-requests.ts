@@ -31,6 +31,7 @@ export function findIgnoredRequests(run: Run): LabelledViolation | null {
     const nodes = new Intl.ListFormat("en-GB").format(silent.map(([node]) => node).sort());
     const count = silent.reduce((sum, [, requests]) => sum + requests.length, 0);
     return {
+      check: "ignored-requests",
       label: `unanswered ${type} requests`,
       headline: `${nodes} never replied to any ${type} request.`,
       because: `All ${count} ${type} requests to ${nodes} timed out, in a run without faults. The history is valid only because each may or may not have taken effect.`,

@@ -27,17 +27,18 @@ export { ATTEMPT_TABLE } from "./attempts/table.ts";
 export { readVirtualTimeSigns } from "./attempts/virtual-time-signs.ts";
 export * from "./challenges.ts";
 export { type CloseFigure, findCloseFigures } from "./close-figures.ts";
+export { type Check, type Condition, type ConditionId, getCondition } from "./conditions.ts";
 export { decide, findNextRun, isProcessRunDue, type Verdict } from "./decide.ts";
 export { deriveMetrics } from "./derived-metrics.ts";
 export {
   collectMetrics,
   type Evidence,
   examineRun,
-  hasEndedInStorm,
   PROBLEMS_BY_STATUS,
   withLoad,
 } from "./evidence.ts";
 export { isAdvisory } from "./extra-tests.ts";
+export { findFailedCheck, hasEndedInStorm } from "./failed-check.ts";
 export {
   type Baseline,
   describeMeasure,

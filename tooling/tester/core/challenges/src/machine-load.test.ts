@@ -62,7 +62,7 @@ function createRun(failsAt: number | null) {
 describe("a node that falls silent for good", () => {
   function examineSilence(load: MachineLoad, fromSecond = 15, nodes = ["n1"]) {
     const at = fromSecond * NS_PER_SECOND;
-    const anomalies = nodes.map((node) => ({ kind: "silence", node, at }) as const);
+    const anomalies = nodes.map((node) => ({ kind: "silence", check: "silence", node, at }) as const);
     return examineLoad(load, { valid: false, run: createRun(fromSecond), listAnomalies: () => anomalies });
   }
 
@@ -112,7 +112,9 @@ describe("a node that falls silent for good", () => {
     } as const;
     const run = runOfEvents([...createRun(null).events, call]);
     const verdicts = [21, 15].map((second) => {
-      const anomalies = [{ kind: "silence", node: "n1", at: second * NS_PER_SECOND }] as const;
+      const anomalies = [
+        { kind: "silence", check: "silence", node: "n1", at: second * NS_PER_SECOND },
+      ] as const;
       return (
         examineLoad(measure(35), { valid: false, run, listAnomalies: () => anomalies }).hasFallenSilent ===
         true
@@ -138,7 +140,7 @@ describe("our own overload", () => {
         body: "x".repeat(2 ** 20 - 2),
       }) as const;
     const run = runOfEvents([...createRun(15).events, send(0, "n1", lastSendSecond), send(1, "n0", 40)]);
-    const anomalies = [{ kind, node: "n1", at: 15 * NS_PER_SECOND }] as const;
+    const anomalies = [{ kind, check: null, node: "n1", at: 15 * NS_PER_SECOND }] as const;
     return examineLoad(load, { valid: false, run, listAnomalies: () => anomalies });
   }
 
@@ -168,7 +170,7 @@ describe("our own overload", () => {
 
 describe("another failure", () => {
   function isExcused(kind: AnomalyKind, failsAt: number | null, load: MachineLoad): boolean {
-    const anomalies = [{ kind }] as const;
+    const anomalies = [{ kind, check: null }] as const;
     return Boolean(
       examineLoad(load, { valid: false, run: createRun(failsAt), listAnomalies: () => anomalies })
         .excusingWait,

@@ -61,6 +61,7 @@ export function findServiceDependency(run: Run): LabelledViolation | null {
   );
   if (failed === undefined || isAvailable) return null;
   return {
+    check: "own transactions",
     label: "transactions through a service",
     headline: `The nodes are not totally available: once the replies of ${lost.src} were lost, no transaction with a write succeeded for ${CLIENT_TIMEOUT_MS / 1000} s.`,
     because:

@@ -2,10 +2,12 @@
 import type { RequirementViolation } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/trace";
 import { hasDemand, type Part } from "./challenges.ts";
+import type { Check } from "./conditions.ts";
 import { findValueFromService } from "./own-values.ts";
 
 /** A violation of a requirement on the challenge's page. */
 export interface LabelledViolation extends RequirementViolation {
+  readonly check: Check;
   /** A few words for the table of results. */
   readonly label: string;
 }
@@ -21,6 +23,7 @@ function checkOwnValues(run: Run): LabelledViolation | null {
   const { dest: origin } = broadcast;
   const { src: service, dest: reader } = serviceReply;
   return {
+    check: "own values",
     label: "values kept in a service",
     headline: `${reader} returned value ${value}, which it cannot have received from any node, after a reply from ${service}.`,
     because:

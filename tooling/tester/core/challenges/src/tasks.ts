@@ -1,7 +1,7 @@
 /**
  * The task, hints and lesson of each official part. The terminal and the playground both show these texts, so
- * they name no language and no library. Limits are in `challenges.ts`, and example messages in the protocol's
- * reference.
+ * they name no language and no library. What a pass requires is in `conditions.ts`, and example messages are in
+ * the protocol's reference.
  *
  * The texts support two kinds of markup: backticks around code, and asterisks around a newly defined term.
  */
@@ -14,15 +14,13 @@ export interface Task {
   readonly details: readonly string[];
   /** The key-value store that the part introduces or needs. */
   readonly service?: ServiceName;
-  /** What a pass requires, apart from the challenge's limits. */
-  readonly conditions: readonly string[];
   /** The first hint directs attention to the difficulty, without naming the remedy. */
   readonly question: string;
   /** The second hint names the technique that solves the task. */
   readonly idea: string;
   /**
-   * The last hint gives the steps of a solution. The playground replaces this hint with edits to the starter
-   * code.
+   * The last hint gives the steps of a solution. The playground's editor replaces this hint with edits to the
+   * starter code. The playground's `test/course/outlines` has a node that follows these steps.
    */
   readonly outline: readonly string[];
   /**
@@ -38,21 +36,11 @@ const TOPOLOGY =
 const OWN_MESSAGES =
   "A node can send any other node a message, with a type and fields that you choose. The `init` request lists the IDs of all nodes.";
 
-const EVERY_VALUE_ARRIVES =
-  "After a pause at the end of the run, a read on any node returns every acknowledged value (one that got a `broadcast_ok` reply), and only values that clients sent. Earlier reads may be incomplete.";
-
-const OWN_VALUES =
-  "Each node serves reads from its own memory, and does not use the key-value stores that the test offers for later challenges.";
-
-const EFFICIENT_BROADCAST: Pick<Task, "details" | "conditions"> = {
+const EFFICIENT_BROADCAST: Pick<Task, "details"> = {
   details: [
     "`topology` suggests a 5 × 5 grid, but you may ignore it: any node can send to any other.",
     "An *operation* is a client request. About half of all operations are reads. Every message between two nodes counts, including replies. A value’s *latency* is how long it takes to reach all nodes. The test measures it from the reply to `broadcast` until the last read, on any node, that still lacks the value.",
-  ],
-  conditions: [
-    EVERY_VALUE_ARRIVES,
-    OWN_VALUES,
-    "Both conditions must also hold in tests with a partition. The performance limits apply only to the test without a partition.",
+    "The performance limits apply only to the test without a partition.",
   ],
 };
 
@@ -61,33 +49,16 @@ const LOG_RULES = [
   "To *commit* an offset is to record that a client has processed the log up to that offset. `list_committed_offsets` returns the committed offset for each key that has one.",
 ];
 
-const LOG_CONDITIONS = [
-  "No two messages in a log get the same offset, and all replies agree on which message is at each offset.",
-  "When one client sends two messages to a log, the later one gets a higher offset.",
-  "A poll never skips a message, and every node eventually returns every acknowledged message.",
-  "Once a node has acknowledged a commit for a key, its `list_committed_offsets` replies include an offset for that key.",
-];
-
 const LIN_KV =
   "`lin-kv` is a *key-value store* that the test runs for you. Nodes send requests to the ID `lin-kv`, as they would to another node. It is *linearizable*: a read always returns the latest value.";
 
 const TRANSACTION_RULES =
   'Each step (*micro-operation*) in `txn` is `["r", key, null]` or `["w", key, value]`, and keys and values are integers. Execute the steps in order. A key that nobody has written reads as `null`.';
 
-const REPLICAS_MAY_DIFFER =
-  "If a write is lost in a partition, or both nodes write a key concurrently, the nodes may end up with different values. The test still passes, with a warning.";
-
-const ALWAYS_AVAILABLE =
-  "Every transaction succeeds, even during a partition, and without the help of a key-value store.";
-
-const WRITES_ARRIVE =
-  "When there is no partition, a write on one node soon becomes visible on the other, even if it overwrites an earlier value.";
-
 const TASKS: Readonly<Record<string, Task>> = {
   "1": {
     goal: "A distributed system is a group of programs, called *nodes*, that work together by sending each other messages. This first system has a single node, n0. *Clients* (c1, c2 and so on) send it a string, and expect the same string back.",
     details: [],
-    conditions: ["Each `echo` request gets an `echo_ok` reply with the same text."],
     question: "Where in the request can you find the text that the client sent?",
     idea: "A node has a *handler* for each type of request: the code that receives the request and builds the reply. The `echo` handler only has to copy a field.",
     outline: [
@@ -101,10 +72,6 @@ const TASKS: Readonly<Record<string, Task>> = {
     goal: "Clients ask three nodes for IDs. An ID may be any JSON value, such as a number or a string, and no two may ever be equal. A node must reply even during a *partition*: a network failure that stops some nodes from reaching the others.",
     details: [
       "Each node is a separate copy of your program, with its own variables. Its first message, `init`, contains its node ID: n0, n1 or n2.",
-    ],
-    conditions: [
-      "No ID is returned twice, whether by one node or by two.",
-      "Every request succeeds, even during a partition.",
     ],
     question:
       "Suppose that each node counts its requests, and two have both counted to 7. What does each node have that distinguishes it from the other?",
@@ -122,7 +89,6 @@ const TASKS: Readonly<Record<string, Task>> = {
       "The reply to `broadcast` *acknowledges* the value: it is a promise that later reads will return it. Each value is sent only once, and a read may list the values in any order.",
       `${TOPOLOGY} There is only one node for now, so just reply with \`topology_ok\`.`,
     ],
-    conditions: ["The final read returns every acknowledged value, and only values that clients sent."],
     question: "What should `read` return, and where does it get that from?",
     idea: "A node’s *state* is what it keeps between two requests. Record the value there before you acknowledge it.",
     outline: [
@@ -140,7 +106,6 @@ const TASKS: Readonly<Record<string, Task>> = {
       `Nodes share no memory, so a node knows only what reaches it in a message. ${OWN_MESSAGES}`,
       `${TOPOLOGY} Every node is reachable through these links, but you do not have to use them. In this part, no message is lost.`,
     ],
-    conditions: [EVERY_VALUE_ARRIVES],
     question:
       "n0 sends a value to its neighbours, and they forward it to their neighbours, including n0. What should n0 do then?",
     idea: "Forward a value the first time that you receive it, and ignore it after that. Then every node forwards it exactly once.",
@@ -158,7 +123,6 @@ const TASKS: Readonly<Record<string, Task>> = {
       "A node is not notified when a message is lost, or when a partition heals. Clients can always reach their node.",
       "A message between nodes can be a request too: if it has a `msg_id`, the receiver can reply to it. A request for which the sender awaits the reply is called an *RPC* (remote procedure call).",
     ],
-    conditions: [EVERY_VALUE_ARRIVES, OWN_VALUES],
     question:
       "To the sender, a lost message looks just like one that arrived. How could the sender find out that its message arrived?",
     idea: "Only a reply proves that a message arrived. A fixed number of retries is not enough, because the partition may outlast them. Retry until the receiver acknowledges the message.",
@@ -206,10 +170,6 @@ const TASKS: Readonly<Record<string, Task>> = {
       "A node should write each add to the store before it acknowledges that add. The test does not check that: it checks only the replies to clients.",
     ],
     service: "seq-kv",
-    conditions: [
-      "After a pause at the end of the run, a read on any node returns the sum of all acknowledged adds. Earlier reads may miss some.",
-      "No add is counted twice.",
-    ],
     question:
       "Two nodes both read 10 from the store. One adds 1, and the other adds 2. What does each write, and what is left in the store? And if the store keeps returning 10 to a third node, what can that node do to see the newer value?",
     idea: "There are two problems. First, an add must not overwrite another. So let the store write only if the value is still the one that was read, and otherwise retry. Second, a read may be stale. But a node’s reads are at least as recent as its own last change to the store, so change another key before you read the total.",
@@ -225,7 +185,6 @@ const TASKS: Readonly<Record<string, Task>> = {
   "5a": {
     goal: "Clients append messages to logs, each of which has a key. `send` appends a message and returns its position in the log, the *offset*. `poll` reads a log from an offset on. `commit_offsets` saves how far a client has read.",
     details: ["There is only one node for now, so it can keep everything in memory.", ...LOG_RULES],
-    conditions: LOG_CONDITIONS,
     question:
       "Which offset does `send` return for the first message of a log, and at which offset does `poll` return that message?",
     idea: "Keep each log in a list, and let a message’s index be its offset. `send` and `poll` must both follow that rule.",
@@ -242,7 +201,6 @@ const TASKS: Readonly<Record<string, Task>> = {
     goal: "Now there are two nodes. A client may append a message to a log on one node, and then poll it from the other, at the same offset. Both nodes can reach `lin-kv`, a store whose reads are never stale.",
     details: [...LOG_RULES, LIN_KV],
     service: "lin-kv",
-    conditions: LOG_CONDITIONS,
     question:
       "Both nodes receive a `send` request for the same key at the same moment. Who decides which message comes first?",
     idea: "Keep each log in the store instead of in the node. Appending is then a read followed by a write, like `add` in challenge 4, and needs the same protection. Committed offsets belong in the store, too.",
@@ -250,16 +208,15 @@ const TASKS: Readonly<Record<string, Task>> = {
       "Keep each log as a list in `lin-kv`, under `log/<key>`. If a read returns error 20 (key does not exist), the log is empty.",
       "On `send`, read the list. Then send a `cas` from that list to the list with `msg` appended, with `create_if_not_exists`. If that returns error 22 (precondition failed), read again and retry. The offset is the length of the list that you read.",
       "On `poll`, read each key’s list from the store, and reply as in 5a.",
-      "Keep each committed offset in the store too, under `committed/<key>`.",
+      "Keep each committed offset in the store too, under `committed/<key>`. Update it with a `cas` in the same way, unless the stored offset is higher.",
     ],
     summary:
       "One solution lets a *linearizable* store order the messages: it behaves like a single copy, on which each operation takes effect at one instant. Of two concurrent appends, only one compare-and-set succeeds, so no offset is assigned twice. Every request then costs at least one round trip.",
   },
   "5c": {
-    goal: "The same two nodes must provide the same guarantees, but with fewer messages than your 5b solution. Requests to the store and its replies count as messages.",
+    goal: "The same two nodes must provide the same guarantees. Aim for fewer messages than your 5b solution. Requests to the store and its replies count as messages.",
     details: [...LOG_RULES, `${LIN_KV} You need not use it. ${OWN_MESSAGES}`],
     service: "lin-kv",
-    conditions: LOG_CONDITIONS,
     question: "Your 5a solution needed no messages at all to choose an offset. Why not?",
     idea: "The store’s only job is to decide the order in one place. One of the nodes can do that instead. It serves its own clients locally, and the other node forwards requests to it.",
     outline: [
@@ -273,10 +230,6 @@ const TASKS: Readonly<Record<string, Task>> = {
   "6a": {
     goal: 'A *transaction* is a list of reads and writes that belong together, such as `[["r", 1, null], ["w", 1, 6]]`: read key 1, then set it to 6. The reply contains the same list, with the value that was read in place of `null`.',
     details: [TRANSACTION_RULES, "There is only one node for now, so it can keep everything in memory."],
-    conditions: [
-      "Every transaction succeeds.",
-      "If a transaction writes a key and then reads it, the read returns that write. No read returns a value that was never written.",
-    ],
     question: "The very first transaction reads a key. What should the read return?",
     idea: "Reading a key that nobody has written is not an error. Its value is `null`.",
     outline: [
@@ -288,43 +241,33 @@ const TASKS: Readonly<Record<string, Task>> = {
       "This is a transactional key-value store. If the handler never awaits anything, transactions run one after another, which makes them *serializable*. With a second node, that no longer comes for free.",
   },
   "6b": {
-    goal: "Now there are two nodes, and the network between them can be partitioned. Each node must reply to every request, even when it cannot reach the other: the system is *totally available*. When there is no partition, each write must reach the other node.",
-    details: [TRANSACTION_RULES, OWN_MESSAGES, REPLICAS_MAY_DIFFER],
-    conditions: [
-      ALWAYS_AVAILABLE,
-      WRITES_ARRIVE,
-      "The isolation level is *read uncommitted*: a read may return a stale value, or a value from an unfinished transaction. But if two transactions write the same keys, the same transaction must come first on all of those keys.",
-    ],
+    goal: "Now there are two nodes, and the network between them can be partitioned. Each node must reply to every request, even when it cannot reach the other: the system is *totally available*. Each write must still reach the other node in the end.",
+    details: [TRANSACTION_RULES, OWN_MESSAGES],
     question:
       "Suppose that a node sends each write to the other node, and waits for the reply. What happens to the client’s request during a partition?",
     idea: "Reply from the node’s local copy, and replicate writes in the background. The other node lags briefly, which this part allows.",
     outline: [
       "Execute each transaction on the node’s own map, as in 6a.",
-      'Send each write to the other node in a custom message, such as `{"type":"replicate","key":1,"value":6}`. Reply to the client without waiting for the other node.',
-      "On `replicate`, store the value.",
+      'Send each write to the other node in a custom message, such as `{"type":"replicate","key":1,"value":6}`, as an RPC. Reply to the client without waiting for the other node.',
+      "A partition may lose that message. So retry it in the background, every second, until it is acknowledged, as in 3c.",
+      "On `replicate`, store the value, and reply with `replicate_ok`.",
     ],
     summary:
-      "The usual solution is *asynchronous replication*. During a partition, a node can be available or consistent, but not both: that is the *CAP theorem*. The challenge asks only for *read uncommitted*, a very weak model. Replicas can diverge permanently if a write is lost or two writes are concurrent. Retries, and a rule such as *last write wins*, prevent that.",
+      "The usual solution is *asynchronous replication*. During a partition, a node can be available or consistent, but not both: that is the *CAP theorem*. The challenge asks only for *read uncommitted*, a very weak model. Even with retries, replicas can diverge permanently if they apply two writes in different orders. A rule such as *last write wins* prevents that.",
   },
   "6c": {
     goal: "If a transaction writes a key twice, other transactions must never read the first value. The official test checks this as part of *read committed*. Ideally, a transaction’s writes also become visible all at once, which is called *atomic visibility*.",
     details: [
       TRANSACTION_RULES,
       "There are still two nodes, and the network between them can still be partitioned.",
-      REPLICAS_MAY_DIFFER,
-    ],
-    conditions: [
-      ALWAYS_AVAILABLE,
-      WRITES_ARRIVE,
-      "If a transaction writes a key twice, no other transaction reads the first value. No transaction reads a write from a failed transaction, and no two transactions read each other’s writes.",
     ],
     question:
       "Suppose that each write goes to the other node in a separate message, and a transaction writes twice. What can happen between the two arrivals?",
     idea: "Collect a transaction’s writes, and send them when it finishes. One message arrives whole or not at all, and its receiver can apply all the writes before it handles another request.",
     outline: [
       "Execute each transaction without interruption, and collect its writes in a list.",
-      "Afterwards, send the whole list to the other node in one `replicate` message. Reply to the client without waiting for the other node.",
-      "On `replicate`, store all of the writes, in order and without interruption.",
+      "Afterwards, send the whole list to the other node in one `replicate` message, and retry it as in 6b. Reply to the client without waiting for the other node.",
+      "On `replicate`, store all of the writes, in order and without interruption. Then reply with `replicate_ok`.",
     ],
     summary:
       "One solution replicates each transaction’s *write set* as a unit. That rules out *intermediate reads* and *fractured reads*, and still needs no waiting. It is not serializable: two nodes can each overwrite a value without seeing the other’s write. Preventing that needs coordination, and so costs availability.",

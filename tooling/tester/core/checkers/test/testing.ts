@@ -1,4 +1,6 @@
 /** Builders of histories and traces, and example runs, for the tests of other packages. It is not built. */
+
+export { COMMON_CHECKS, WORKLOAD_CHECKS } from "../src/anomalies/checks.ts";
 export { corpusRuns, SAMPLE as CHECKER_CORPUS } from "./corpus-runs.ts";
 export { COUNTER_EDITS, VALID_COUNTER } from "./counter/examples.ts";
 export { echoRun } from "./echo/examples.ts";

@@ -6,8 +6,10 @@
  * official test runs with several seeds.
  */
 import {
+  type Condition,
   decide,
   type Evidence,
+  findCondition,
   findNextRun,
   isAdvisory,
   type PlannedRun,
@@ -31,8 +33,13 @@ interface GradedRun {
   readonly response: RunResponse;
 }
 
+interface StepFailure extends GradedRun, LimitExplanation {
+  /** The condition that the node broke. Null if the run does not show which. */
+  readonly condition: Condition | null;
+}
+
 export interface StepGrade {
-  readonly failure: (GradedRun & LimitExplanation) | null;
+  readonly failure: StepFailure | null;
   readonly warning: LimitExplanation | null;
 }
 
@@ -55,7 +62,8 @@ export async function gradeStep(
   if (shortResponse === null) return null;
   let latest: GradedRun = { run: shortRun, response: shortResponse };
   let warning = findWarning(shortResponse);
-  if (describeFailure(shortResponse) !== null) return { failure: explainFailure(latest), warning };
+  if (describeFailure(shortResponse) !== null)
+    return { failure: explainFailure(latest, findBrokenCondition(step, shortResponse)), warning };
 
   const part = getPart(step);
   const plan = planRuns(part);
@@ -75,31 +83,40 @@ export async function gradeStep(
       const advice = isAdvisory(planned.name) ? describeFailure(response) : null;
       if (advice !== null) warning ??= { headline: advice, because: planned.difference ?? "" };
       // A stopped run, such as an endless loop, returns no evidence, so count it as a crash.
-      const facts = response.evidence ?? {
+      const facts: Evidence = response.evidence ?? {
         run: planned.name,
         status: "crashed",
         problem: "crash",
+        check: response.failedCheck ?? null,
         metrics: [],
       };
       evidence.push(facts);
       if (planned.kind === "extra") extraTestEvidence.push(facts);
     }
     const verdict = decide(part, evidence);
-    if (verdict.outcome !== "passed") return { failure: explainFailure(latest, verdict), warning };
+    if (verdict.outcome !== "passed")
+      return { failure: explainFailure(latest, verdict.condition, verdict), warning };
     const [close] = describeCloseVerdict(verdict);
     if (close !== undefined) warning ??= { headline: close.headline, because: close.cause };
   }
   return { failure: null, warning };
 }
 
-function explainFailure(graded: GradedRun, verdict?: Verdict): StepGrade["failure"] {
+/** Returns the condition that one run shows to be broken. */
+function findBrokenCondition(step: Step, response: RunResponse): Condition | null {
+  const limits = response.kind === "finished" ? response.limits : [];
+  const missed = limits.find(({ violation, isGoal }) => violation !== null && isGoal !== true);
+  return findCondition(getPart(step), response.failedCheck ?? missed?.check ?? missed?.metric);
+}
+
+function explainFailure(graded: GradedRun, condition: Condition | null, verdict?: Verdict): StepFailure {
   const violation = verdict?.violation;
-  if (violation) return { ...graded, headline: violation.headline, because: violation.because };
+  if (violation) return { ...graded, condition, headline: violation.headline, because: violation.because };
   const headline = describeFailure(graded.response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
   const cause = explainViolatedLimit(graded.response)?.because ?? "";
   const [close] = verdict === undefined ? [] : describeCloseVerdict(verdict);
   const because = close === undefined ? cause : `${cause} ${close.headline} ${close.cause}`.trim();
-  return { ...graded, headline, because };
+  return { ...graded, condition, headline, because };
 }
 
 /** Says in one sentence why a run does not pass. Returns null if it passes. */

@@ -126,12 +126,12 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
   },
   "6b": {
     api: {
-      text: "`message` defines a message type, and `node.on` handles it. `node.rpc` waits for a reply, and throws if none comes. `node.send` does neither.",
+      text: "`message` defines a message type, and `node.on` handles it. `node.send` sends a message once. `node.sendUntilAcknowledged` resends it until the handler replies. Neither makes you wait.",
       code: '// Add `message` to the import. Then, above server:\nconst replicate = message<{ key: Json; value: Json }>("replicate");',
     },
     solution: {
-      text: "Send each write to the peers without waiting, and store the writes that arrive.",
-      code: "// In txn, after registers.set:\nfor (const peer of node.peers) node.send(peer, replicate, { key, value });\n// Before node.serve:\nnode.on(replicate, ({ key, value }) => {\n  registers.set(key, value);\n  return {};\n});",
+      text: "Send each write to the peers until they acknowledge it, and store the writes that arrive.",
+      code: "// In txn, after registers.set:\nfor (const peer of node.peers) node.sendUntilAcknowledged(peer, replicate, { key, value });\n// Before node.serve:\nnode.on(replicate, ({ key, value }) => {\n  registers.set(key, value);\n  return {};\n});",
     },
   },
   "6c": {

@@ -2,13 +2,14 @@
  * The rules that a lesson step adds on top of a valid run and the official limits. `worker/rules.ts` checks
  * them.
  *
- * Only requirements from the official challenge page can fail a step. The other rules are optional lesson
+ * Only the part's conditions can fail a step. The other rules are optional lesson
  * goals, and missing one gives a warning.
  */
+import { getCondition } from "@gossip-glomers/challenges";
 import type { LimitResult } from "@gossip-glomers/report/play";
 
 const RULES = {
-  "own-values": { text: "each node serves reads from its own memory, not from a store", isGoal: false },
+  "own-values": { text: getCondition("own-values").text, isGoal: false, check: "own values" },
   "no-resends": { text: "no value is resent to a node that has had it for a second", isGoal: true },
   "stored-before-ack": { text: "every add is in seq-kv before it is acknowledged", isGoal: true },
   "no-crashes": { text: "no request makes a handler throw", isGoal: true },

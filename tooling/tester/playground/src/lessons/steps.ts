@@ -149,8 +149,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "Stay available",
     starterText:
       "This node does not replicate its writes, so a client of the other node never sees them. How can it replicate them, and still reply to every request?",
-    relevantApi: ["message", "node.send", "node.on", "node.peers"],
-    // Add the final phase to detect missing writes. Read uncommitted alone passes nodes that never replicate.
+    relevantApi: ["message", "node.on", "node.peers"],
     options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 2 --at '2-3s cut n0'`,
   },
   {

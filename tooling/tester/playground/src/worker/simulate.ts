@@ -1,6 +1,12 @@
 /** Runs a user's node in the engine, and explains the result in terms of the node's source lines. */
 
-import { examineRun, PARTS, withoutTargets, withVirtualTimeDefaults } from "@gossip-glomers/challenges";
+import {
+  examineRun,
+  findFailedCheck,
+  PARTS,
+  withoutTargets,
+  withVirtualTimeDefaults,
+} from "@gossip-glomers/challenges";
 import {
   type Finding,
   isReasonForVerdict,
@@ -115,10 +121,12 @@ export async function simulate(
     if (!(error instanceof OptionError)) throw error;
     return createStoppedRun("These options cannot be run.", error.message);
   }
-  const response =
+  const explained =
     outcome.kind === "crashed"
       ? explainStop(outcome.reason, startupErrors, trackers)
       : await explainRun(request, outcome.judged, outcome.events, trackers);
+  const isValid = outcome.kind === "judged" && outcome.judged.status === "valid";
+  const response = { ...explained, failedCheck: isValid ? null : findFailedCheck(outcome) };
   const part = PARTS.find(({ id }) => id === request.challengeId);
   if (part === undefined || !request.planned) return response;
   return {

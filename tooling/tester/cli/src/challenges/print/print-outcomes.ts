@@ -37,7 +37,7 @@ import { findNextPart, listSharedWords } from "../course/next-step.ts";
 import type { DecidedPart, TimedResult } from "../part-result.ts";
 import { hasStarted, type ProgramOutcome } from "../run/run-programs.ts";
 import { addUnsolvedParts, exitCodeForResults, sortByPart } from "../run/tabulate.ts";
-import { concludeFailure, concludePass, renderAgain, stateVerdict } from "./conclude.ts";
+import { concludeFailure, concludePass, renderAgain } from "./conclude.ts";
 import { describePart } from "./describe-part.ts";
 import { type Headline, listNotes, renderHeadlines, renderVerdicts } from "./render-verdicts.ts";
 
@@ -151,9 +151,7 @@ async function printForOwnPrograms(
   const repeatsLead = isBrief || (options.verbose && (report?.reminder?.length ?? 0) > 0);
   const printed = [explanation ?? report?.text ?? "", headlines, summary, ending];
   const reminder = shown !== undefined && repeatsLead ? repeatLead(shown, printed, context) : [];
-  // The repeated lead already says which part failed.
-  const redundant = shown && reminder.length > 0 ? stateVerdict(shown.part.id, "official") : null;
-  output.print([...reminder, ...questions, ...lines.filter((line) => line !== redundant)].join("\n"));
+  output.print([...reminder, ...questions, ...lines].join("\n"));
   const code = exitCodeForResults(results, unstarted.length > 0 || questions.length > 0);
   if (code === exitCode.badArguments && questions.length > 0) {
     context.results?.setProgram(null);

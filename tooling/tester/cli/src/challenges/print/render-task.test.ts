@@ -1,4 +1,4 @@
-import { PARTS } from "@gossip-glomers/challenges";
+import { listConditions, PARTS } from "@gossip-glomers/challenges";
 import { expect, it } from "vitest";
 import { getPart } from "../results.fixture.ts";
 import { HINT_COUNT, renderGoal, renderHint, renderTask } from "./render-task.ts";
@@ -31,6 +31,15 @@ it.each([
   ["5b", "lin-kv"],
 ])("the task of %s shows the messages of %s", (id, service) => {
   expect(renderPart(id)).toMatch(new RegExp(`can send to ${service}.*"type":"cas".*"code":22`, "s"));
+});
+
+it.each(OFFICIAL_PARTS)("the task of $id lists each of its conditions", (part) => {
+  const task = renderPart(part.id).replace(/\s+/g, " ");
+  for (const { text } of listConditions(part)) expect(task).toContain(`- ${text.replaceAll("’", "'")}`);
+});
+
+it("a task in which every request must succeed shows no error reply", () => {
+  expect(renderPart("6a")).not.toContain('"type":"error"');
 });
 
 it("a task states its limits in words", () => {

@@ -1,11 +1,5 @@
 /** Renders a part's task and its hints for the terminal. */
-import {
-  formatMetric,
-  getTask,
-  type MetricName,
-  type Part,
-  type Requirement,
-} from "@gossip-glomers/challenges";
+import { findCondition, getTask, listLimitConditions, type Part } from "@gossip-glomers/challenges";
 import {
   formatExamples,
   type Reference,
@@ -33,13 +27,6 @@ const REFERENCES: ReadonlyMap<string, Reference> = new Map(Object.entries(worklo
 const SERVICE_NOTE =
   "Keys and values may be any JSON. With `create_if_not_exists`, a `cas` of a missing key sets it to `to`, and does not fail.";
 
-/** The start of the sentence that describes each limit. */
-const LIMIT_SUBJECTS: { readonly [name in MetricName]?: string } = {
-  "msgs/op": "Messages between nodes per operation (msgs/op) stay",
-  "median latency": "The median latency stays",
-  "max latency": "The maximum latency stays",
-};
-
 /** `challenge 3b, broadcast on five nodes` */
 export function namePart({ id, what }: Part): string {
   return `challenge ${id}, ${what}`;
@@ -50,8 +37,13 @@ export function renderGoal({ id }: Part, screen: Screen): readonly string[] {
   return renderProse(getTask(id).goal, screen, "  ");
 }
 
-export function renderLimits({ limit }: Part, screen: Screen): readonly string[] {
-  return (limit ?? []).flatMap((requirement) => renderProse(describeLimit(requirement), screen, "  - "));
+export function renderLimits(part: Part, screen: Screen): readonly string[] {
+  const limits = listLimitConditions(part).map(({ text }) => text);
+  return renderList([...limits, ...listAims(part)], screen);
+}
+
+function renderList(items: readonly string[], screen: Screen): readonly string[] {
+  return items.flatMap((text) => renderProse(text, screen, "  - "));
 }
 
 export function offerTask({ id }: Part, screen: Screen): string {
@@ -88,9 +80,8 @@ export function renderTask(
 
 /** Renders the task without the commands that follow it. */
 export function renderTaskText(part: Part, status: PartStatus | undefined, screen: Screen): string {
-  const { goal, details, service, conditions } = getTask(part.id);
+  const { goal, details, service } = getTask(part.id);
   const { bold } = createStyle(screen.colours).palette;
-  const workload = getWorkload(part);
   const sections = [
     [bold(`Challenge ${part.id}, ${part.what}`) + renderStatusSuffix(status, screen)],
     ...[goal, ...details].map((paragraph) => renderProse(paragraph, screen)),
@@ -98,12 +89,12 @@ export function renderTaskText(part: Part, status: PartStatus | undefined, scree
   if (part.id === "1") sections.push([bold("Message format"), ...renderProtocol(screen)]);
   sections.push([
     bold("Requests that your node receives, and its replies"),
-    ...renderRequests(REFERENCES.get(workload), screen),
+    ...renderRequests(listRpcs(part), screen),
   ]);
   if (service !== undefined) {
     sections.push([
       bold(`Requests that your node can send to ${service}, and its replies`),
-      ...renderRequests(serviceReferences[service], screen),
+      ...renderRequests(serviceReferences[service].rpcs, screen),
       ...renderProse(SERVICE_NOTE, screen, "  "),
     ]);
   }
@@ -111,8 +102,8 @@ export function renderTaskText(part: Part, status: PartStatus | undefined, scree
     const note = `Only message bodies are shown; see challenge 1 for the full format. In a project from \`${getCliName()} new\`, the library fills in \`msg_id\` and \`in_reply_to\`. The project's README shows how to use it.`;
     sections.push(renderProse(note, screen));
   }
-  const requirements = conditions.flatMap((text) => renderProse(text, screen, "  - "));
-  sections.push([bold("To pass"), ...requirements, ...renderLimits(part, screen)]);
+  const conditions = part.conditions.map(({ text, details = "" }) => `${text} ${details}`.trim());
+  sections.push([bold("To pass"), ...renderList(conditions, screen), ...renderLimits(part, screen)]);
   return sections.map((lines) => lines.join("\n")).join("\n\n");
 }
 
@@ -130,20 +121,27 @@ function renderProtocol(screen: Screen): readonly string[] {
   ];
 }
 
-function renderRequests(reference: Reference | undefined, screen: Screen): readonly string[] {
-  return (reference?.rpcs ?? []).flatMap((rpc) => [
+/** Omits the error replies if the part requires every request to succeed. */
+function listRpcs(part: Part): Reference["rpcs"] {
+  const rpcs = REFERENCES.get(getWorkload(part))?.rpcs ?? [];
+  const forbidsErrors = findCondition(part, "low-availability") !== null;
+  return forbidsErrors ? rpcs.map((rpc) => ({ ...rpc, errors: [] })) : rpcs;
+}
+
+function renderRequests(rpcs: Reference["rpcs"], screen: Screen): readonly string[] {
+  return rpcs.flatMap((rpc) => [
     ...renderProse(`${rpc.type}: ${rpc.description}`, screen, "  "),
     ...formatExamples(rpc).map((line) => `    ${line}`),
   ]);
 }
 
-function describeLimit(requirement: Requirement): string {
-  if ("lessThanPart" in requirement) {
-    return `Aim for fewer messages per client request (msgs/op) than your ${requirement.lessThanPart} solution. Otherwise, the part passes with a warning.`;
-  }
-  const { measure, relation, than } = requirement;
-  const subject = LIMIT_SUBJECTS[measure] ?? `${measure} stays`;
-  return `${subject} ${relation === "<" ? "below" : "at or below"} ${formatMetric(measure, than)}.`;
+/** Describes the comparisons with other parts, which are no conditions, because they only warn. */
+function listAims({ limit }: Part): readonly string[] {
+  const comparisons = (limit ?? []).filter((requirement) => "lessThanPart" in requirement);
+  return comparisons.map(
+    ({ lessThanPart }) =>
+      `Aim for fewer messages per client request (msgs/op) than your ${lessThanPart} solution. Otherwise, the part passes with a warning.`,
+  );
 }
 
 /** @param number - from 1 to `HINT_COUNT` */

@@ -78,7 +78,8 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
   const { outcome, again, machineLoad } = run;
   const { planned, verdict, folder, store } = failure;
   const { columns, isVerbose, isOwnProgram } = presentation;
-  const basis = verdict.violation === null ? describeBasis(failure.part.id, planned, isVerbose) : "";
+  const situation = verdict.violation === null ? describeSituation(planned, isVerbose) : "";
+  const basis = `${situation} ${quoteCondition(verdict)}`.trim();
   // Omit the preface when testing the user's own program. That report prints the same text in its conclusion.
   const preface = isOwnProgram || basis === "" ? [] : [wrap(basis, presentation)];
   const caveat = warnOfRealModules(run);
@@ -138,14 +139,13 @@ function withholdsRemedy({ finding }: Reason): boolean {
   return finding?.story.phrases.because.some(({ id }) => id === "stale-service-read") === true;
 }
 
-function describeBasis(id: string, extraTest: PlannedRun, isVerbose: boolean): string {
+function quoteCondition({ condition }: Verdict): string {
+  return condition === null ? "" : `To pass: ${condition.text.replaceAll("’", "'")}`;
+}
+
+function describeSituation(extraTest: PlannedRun, isVerbose: boolean): string {
   if (extraTest.kind !== "extra" || extraTest.difference === null) return "";
-  if (extraTest.askedBy !== null) {
-    const subject =
-      extraTest.askedBy === id ? "The challenge" : `This challenge builds on ${extraTest.askedBy}, which`;
-    return `${subject} requires the nodes to stay correct under partitions. ${extraTest.difference}`;
-  }
-  if (isVerbose && extraTest.name !== "process")
+  if (isVerbose && extraTest.askedBy === null && extraTest.name !== "process")
     return `This extra test forces a situation that is possible in the official test, but rare. ${extraTest.difference}`;
   return extraTest.difference;
 }

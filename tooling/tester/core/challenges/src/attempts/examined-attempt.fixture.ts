@@ -27,7 +27,7 @@ export async function createFailure(failure: Failure): Promise<[Part, ExaminedAt
   if (part === undefined || planned === undefined || empty.kind === "crashed")
     throw new Error(`3c has no ${run} run`);
 
-  const listAnomalies = () => [{ kind: anomaly }];
+  const listAnomalies = () => [{ kind: anomaly, check: null }];
   const machineLoad = { seconds: 1, latestMs: stallMs, starvedSeconds: 0 };
   const outcome = { ...empty, events, judged: { ...empty.judged, listAnomalies, machineLoad } };
   return [

@@ -6,6 +6,7 @@
  * A stack trace in a log proves nothing either way, because a correct node may log one after its own timeout.
  */
 import type { Nanoseconds } from "@gossip-glomers/trace";
+import type { AnomalyCheck } from "./checks.ts";
 
 /** `listAnomalies` sorts by this order. */
 export const ANOMALY_KINDS = [
@@ -39,8 +40,10 @@ export const ANOMALY_KINDS = [
 
 export type AnomalyKind = (typeof ANOMALY_KINDS)[number];
 
-export interface Anomaly {
+export interface Anomaly<Check extends AnomalyCheck = AnomalyCheck> {
   readonly kind: AnomalyKind;
+  /** The check that failed. Null if the checker could not decide, which proves nothing about the nodes. */
+  readonly check: Check | null;
   /** Set if the anomaly is not a reason for the verdict. For example, a valid run may lack a reply. */
   readonly isTolerated?: boolean;
   readonly node?: string;

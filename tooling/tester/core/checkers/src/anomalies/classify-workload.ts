@@ -1,6 +1,7 @@
 /** Tells a workload's wrong answers from its missing updates. */
 
 import type { Operation } from "@gossip-glomers/trace";
+import type { LogAnomalyName } from "../anomaly-names.ts";
 import type { CounterAnalysis } from "../counter/counter.ts";
 import { totalOf } from "../counter/values.ts";
 import type { KafkaAnalysis } from "../maelstrom/kafka.ts";
@@ -9,12 +10,33 @@ import type { SetAnalysis } from "../set-full/set-full.ts";
 import type { TransactionAnalysis } from "../transactions/check.ts";
 import { findAlteredStep } from "../transactions/transaction.ts";
 import type { Anomaly, AnomalyKind } from "./anomaly.ts";
+import type { AnomalyCheck, WorkloadCheck } from "./checks.ts";
 
-const MISSING_UPDATE: Anomaly = { kind: "missing-update" };
-const WRONG_TOTAL: Anomaly = { kind: "wrong-total" };
-/** For an unknown verdict. If the lack of results makes a run invalid, that anomaly is not tolerated. */
-const NOTHING_CHECKED: Anomaly = { kind: "nothing-checked", isTolerated: true };
-const UNDECIDED: Anomaly = { kind: "undecided" };
+type CounterAnomaly = Anomaly<WorkloadCheck<"counter">>;
+type SetAnomaly = Anomaly<WorkloadCheck<"set">>;
+type LogAnomaly = Anomaly<WorkloadCheck<"log">>;
+type TransactionAnomaly = Anomaly<WorkloadCheck<"transactions">>;
+
+const WRONG_TOTAL: CounterAnomaly = { kind: "wrong-total", check: "wrong-total" };
+const UNSEEN_MESSAGE: LogAnomaly = { kind: "missing-update", check: "unseen-message" };
+const NOTHING_POLLED: LogAnomaly = { kind: "nothing-checked", check: "unseen-message" };
+const UNDECIDED: Anomaly = { kind: "undecided", check: null };
+
+/** The table omits dependency cycles. In a cycle, some poll has returned a message before it was sent. */
+const CHECKS_BY_LOG_ANOMALY: { readonly [name in LogAnomalyName]?: WorkloadCheck<"log"> } = {
+  duplicate: "offset-conflict",
+  "inconsistent-offsets": "offset-conflict",
+  "nonmonotonic-send": "send-order",
+  "int-nonmonotonic-send": "send-order",
+  "int-send-skip": "send-order",
+  "poll-skip": "poll-order",
+  "int-poll-skip": "poll-order",
+  "nonmonotonic-poll": "poll-order",
+  "int-nonmonotonic-poll": "poll-order",
+};
+
+/** The anomalies of transactions that every isolation level forbids, because they need no second transaction. */
+const IMPOSSIBLE_READS: readonly string[] = ["garbage-read", "future-read", "internal"];
 
 /** Had a stopped run continued, a missing update might have arrived, or a read might have succeeded. */
 const NEED_END_OF_RUN: readonly AnomalyKind[] = ["lost-write", "missing-update", "nothing-checked"];
@@ -31,19 +53,20 @@ export function classifyWorkload(
 function classifyUnknown(analysis: WorkloadAnalysis): readonly Anomaly[] {
   switch (analysis.kind) {
     case "counter":
-      return analysis.isChecked ? [] : [NOTHING_CHECKED];
+      return analysis.isChecked ? [] : [toNothingChecked("wrong-total")];
     case "kafka":
       // Maelstrom's verdict is unknown whenever its analysis fails, even if the history has anomalies.
-      return analysis.isByDefinition ? [NOTHING_CHECKED] : classifyLog(analysis);
+      return analysis.isByDefinition ? [toNothingChecked("unseen-message")] : classifyLog(analysis);
     case "queue":
+      return [toNothingChecked("model-violation")];
     case "set-full":
-      return [NOTHING_CHECKED];
+      return [toNothingChecked("lost-element")];
     case "specification":
       return [UNDECIDED];
     case "transactions":
       return analysis.undecided.length > 0 ? [UNDECIDED] : [];
     case "uncheckable":
-      return [toWrongAnswer(analysis.reason.operations)];
+      return [toWrongAnswer("impossible-read", analysis.reason.operations)];
     default:
       return [];
   }
@@ -54,16 +77,22 @@ function classifyInvalid(analysis: WorkloadAnalysis): readonly Anomaly[] {
     case "counter":
       return classifyCounter(analysis);
     case "echo":
-      return analysis.wrong.map(({ completion }) => toWrongAnswer([completion]));
+      return analysis.wrong.map(({ completion }) => toWrongAnswer("wrong-echo", [completion]));
     case "kafka":
       return classifyLog(analysis);
     case "linearizability":
       return analysis.registers.flatMap(({ valid, firstUnlinearizable }) =>
-        valid === false ? toWrongAnswer(firstUnlinearizable ? [firstUnlinearizable.end] : []) : [],
+        valid === false
+          ? toWrongAnswer("model-violation", firstUnlinearizable ? [firstUnlinearizable.end] : [])
+          : [],
       );
     case "queue": {
-      const wrong = analysis.unexpected.map(({ delivery }) => toWrongAnswer([delivery.completion]));
-      return analysis.lost.length > 0 ? [...wrong, MISSING_UPDATE] : wrong;
+      const wrong = analysis.unexpected.map(({ delivery }) =>
+        toWrongAnswer("model-violation", [delivery.completion]),
+      );
+      return analysis.lost.length > 0
+        ? [...wrong, { kind: "missing-update", check: "model-violation" }]
+        : wrong;
     }
     case "set-full":
       return classifySet(analysis);
@@ -73,29 +102,47 @@ function classifyInvalid(analysis: WorkloadAnalysis): readonly Anomaly[] {
         ...analysis.violations.map(({ calls }) => calls),
         ...refuted.map(({ deadEnd }) => (deadEnd === null ? [] : [deadEnd.blocked])),
       ];
-      return witnesses.map((calls) => toWrongAnswer(calls.map((call) => call.completion ?? call.invocation)));
+      return witnesses.map((calls) =>
+        toWrongAnswer(
+          "model-violation",
+          calls.map((call) => call.completion ?? call.invocation),
+        ),
+      );
     }
     case "transactions":
       return classifyTransactions(analysis);
     case "uncheckable":
-      return [toWrongAnswer(analysis.reason.operations)];
+      return [toWrongAnswer("impossible-read", analysis.reason.operations)];
     case "unique-ids":
-      return analysis.duplicates.map((operations) => toWrongAnswer(operations.slice(0, 2)));
+      return analysis.duplicates.map((operations) => toWrongAnswer("duplicate-id", operations.slice(0, 2)));
   }
 }
 
-/** @param witness - the operations that prove the answer wrong. The last of them gives the time. */
-function toWrongAnswer(witness: readonly Operation[]): Anomaly {
-  const at = witness.reduce((latest, { time }) => Math.max(latest, time), 0);
-  return witness.length === 0 ? { kind: "wrong-answer" } : { kind: "wrong-answer", at };
+/** For an unknown verdict. If the lack of results makes a run invalid, that anomaly is not tolerated. */
+function toNothingChecked(check: AnomalyCheck): Anomaly {
+  return { kind: "nothing-checked", check, isTolerated: true };
 }
 
-function classifyCounter({ finalReads, impossible, stale, isByDefinition }: CounterAnalysis): Anomaly[] {
+/** @param witness - the operations that prove the answer wrong. The last of them gives the time. */
+function toWrongAnswer<Check extends AnomalyCheck>(
+  check: Check,
+  witness: readonly Operation[],
+): Anomaly<Check> {
+  const at = witness.reduce((latest, { time }) => Math.max(latest, time), 0);
+  return witness.length === 0 ? { kind: "wrong-answer", check } : { kind: "wrong-answer", check, at };
+}
+
+function classifyCounter({
+  finalReads,
+  impossible,
+  stale,
+  isByDefinition,
+}: CounterAnalysis): CounterAnomaly[] {
   const wrongTotals = finalReads.filter(({ valid }) => valid === false);
   // A node that retries after its own timeout may apply an add twice. So a delay can explain a total that stays
   // too high, and the earlier reads of that total.
   if (wrongTotals.some(({ read, sums }) => totalOf(read) > sums.highest)) return [WRONG_TOTAL];
-  const wrong = isByDefinition ? impossible.map(({ read }) => toWrongAnswer([read])) : [];
+  const wrong = isByDefinition ? impossible.map(({ read }) => toWrongAnswer("impossible-total", [read])) : [];
   return stale.length > 0 || wrongTotals.length > 0 ? [...wrong, WRONG_TOTAL] : wrong;
 }
 
@@ -105,50 +152,62 @@ function classifySet({
   stale,
   forbidsStaleReads,
   isByDefinition,
-}: SetAnalysis): Anomaly[] {
+}: SetAnalysis): SetAnomaly[] {
   const wrong = isByDefinition
-    ? convergence.impossible.map(({ read }) => toWrongAnswer([read.completion]))
+    ? convergence.impossible.map(({ read }) => toWrongAnswer("impossible-element", [read.completion]))
     : [];
   const isMissing =
     outcomes.some(({ outcome }) => outcome === "lost") || (forbidsStaleReads && stale.length > 0);
-  return isMissing ? [...wrong, MISSING_UPDATE] : wrong;
+  return isMissing ? [...wrong, { kind: "missing-update", check: "lost-element" }] : wrong;
 }
 
-function classifyLog(kafka: KafkaAnalysis): readonly Anomaly[] {
+function classifyLog(kafka: KafkaAnalysis): readonly LogAnomaly[] {
   const { log, failure, unseen, blindSpot } = kafka;
-  const anomalies: Anomaly[] = [];
+  const anomalies: LogAnomaly[] = [];
   for (const [type, cases] of kafka.anomalies) {
-    if (type === "lost-write") anomalies.push({ kind: "lost-write" });
-    else if (type === "empty-transaction-graph") anomalies.push({ kind: "nothing-checked" });
-    else for (const { operations } of cases) anomalies.push(toWrongAnswer(operations));
+    const check = CHECKS_BY_LOG_ANOMALY[type] ?? "phantom-message";
+    if (type === "lost-write") anomalies.push({ kind: "lost-write", check: "poll-order" });
+    else if (type === "empty-transaction-graph") anomalies.push(NOTHING_POLLED);
+    else for (const { operations } of cases) anomalies.push(toWrongAnswer(check, operations));
   }
   if (failure?.kind === "phantom")
-    for (const { operations } of failure.cases) anomalies.push(toWrongAnswer(operations));
+    for (const { operations } of failure.cases) anomalies.push(toWrongAnswer("phantom-message", operations));
   if (unseen !== null && blindSpot === null) {
     const wasAnyPolled = [...log.acknowledgedReads.values()].some((values) => values.size > 0);
-    anomalies.push(wasAnyPolled ? MISSING_UPDATE : { kind: "nothing-checked" });
+    anomalies.push(wasAnyPolled ? UNSEEN_MESSAGE : NOTHING_POLLED);
   }
   if (!kafka.isByDefinition) return anomalies;
-  if (kafka.unseenAtEnd.length > 0) anomalies.push(MISSING_UPDATE);
-  for (const { at } of kafka.skippedStarts) anomalies.push({ kind: "wrong-answer", at });
-  for (const { reply } of kafka.inventedCommits) anomalies.push({ kind: "wrong-answer", at: reply.at });
+  if (kafka.unseenAtEnd.length > 0) anomalies.push(UNSEEN_MESSAGE);
+  for (const { at } of kafka.skippedStarts) anomalies.push({ kind: "wrong-answer", check: "poll-order", at });
+  for (const { reply } of kafka.inventedCommits)
+    anomalies.push({ kind: "wrong-answer", check: "wrong-commit", at: reply.at });
   return anomalies;
 }
 
-function classifyTransactions({ found, reported, violated }: TransactionAnalysis): readonly Anomaly[] {
+function classifyTransactions({
+  found,
+  reported,
+  violated,
+}: TransactionAnalysis): readonly TransactionAnomaly[] {
   if (violated !== null) {
     const { violation } = violated;
     const transactions = "transactions" in violation ? violation.transactions : [violation.read.transaction];
-    return [toWrongAnswer(transactions.map(({ completion }) => completion))];
+    const witness = transactions.map(({ completion }) => completion);
+    return [toWrongAnswer(nameTransactionCheck(violation.kind), witness)];
   }
   const altered = found.transactions.find((transaction) => findAlteredStep(transaction) !== undefined);
-  const anomalies: Anomaly[] =
-    altered === undefined ? [] : [{ kind: "bad-output", at: altered.completion.time }];
+  const anomalies: TransactionAnomaly[] =
+    altered === undefined ? [] : [{ kind: "bad-output", check: "altered-step", at: altered.completion.time }];
   for (const [name, cases] of reported) {
-    if (name === "empty-transaction-graph") anomalies.push({ kind: "nothing-checked" });
+    if (name === "empty-transaction-graph")
+      anomalies.push({ kind: "nothing-checked", check: "unread-write" });
     else
       for (const { witness } of cases)
-        anomalies.push(toWrongAnswer(witness ? [witness.reader.completion] : []));
+        anomalies.push(toWrongAnswer(nameTransactionCheck(name), witness ? [witness.reader.completion] : []));
   }
   return anomalies;
+}
+
+function nameTransactionCheck(anomalyName: string): WorkloadCheck<"transactions"> {
+  return IMPOSSIBLE_READS.includes(anomalyName) ? "impossible-read" : "isolation";
 }

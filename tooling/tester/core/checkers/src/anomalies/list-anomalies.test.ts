@@ -21,17 +21,25 @@ function classify(checker: Checker, early: string, last: string, isCutShort = fa
 }
 
 const EARLY_WRONG_ANSWER = { kind: "wrong-answer", at: 3_000_000 };
+const WRONG_TOTAL = { kind: "wrong-total", check: "wrong-total" };
 
 test.each([
   ["a correct counter has no anomaly", "2", "2", []],
-  ["a lost add is no wrong answer", "0", "0", [{ kind: "wrong-total" }]],
-  ["an add that counts twice may follow a timeout", "4", "4", [{ kind: "wrong-total" }]],
-  ["a total that no adds explain is a wrong answer", "7", "2", [EARLY_WRONG_ANSWER]],
+  ["a lost add is no wrong answer", "0", "0", [WRONG_TOTAL]],
+  ["an add that counts twice may follow a timeout", "4", "4", [WRONG_TOTAL]],
+  [
+    "a total that no adds explain is a wrong answer",
+    "7",
+    "2",
+    [{ ...EARLY_WRONG_ANSWER, check: "impossible-total" }],
+  ],
 ])("%s", (_, early, last, anomalies) => {
   expect(classify(checkCounter, early, last)).toEqual(anomalies);
 });
 
 test("a run that was cut short keeps its wrong answers, but lacks no update", () => {
-  expect(classify(checkSetFull, "[9]", "[]")).toEqual([EARLY_WRONG_ANSWER, { kind: "missing-update" }]);
-  expect(classify(checkSetFull, "[9]", "[]", true)).toEqual([EARLY_WRONG_ANSWER]);
+  const impossible = { ...EARLY_WRONG_ANSWER, check: "impossible-element" };
+  const lost = { kind: "missing-update", check: "lost-element" };
+  expect(classify(checkSetFull, "[9]", "[]")).toEqual([impossible, lost]);
+  expect(classify(checkSetFull, "[9]", "[]", true)).toEqual([impossible]);
 });

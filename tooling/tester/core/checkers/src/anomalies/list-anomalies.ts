@@ -9,6 +9,7 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import { findMalformedRequests } from "@gossip-glomers/trace/service-requests";
+import type { Omission } from "../final-phase/final-phase.ts";
 import { findUnrequestedReplyType } from "../node-faults/late-reply.ts";
 import { findMissingReplies, mayLackReply } from "../node-faults/missing-replies.ts";
 import { isTimeout } from "../node-faults/timeout.ts";
@@ -16,18 +17,24 @@ import { findWorkingType, hasAnsweredOnlyInit, isUnansweredType } from "../node-
 import type { PartVerdict, RunVerdict } from "../results/judge.ts";
 import { hasFlood } from "../storm/storm.ts";
 import { ANOMALY_KINDS, type Anomaly, type AnomalyKind } from "./anomaly.ts";
+import type { AnomalyCheck, CommonCheck } from "./checks.ts";
 import { classifyWorkload } from "./classify-workload.ts";
 
-const KINDS_BY_FAULT: { readonly [fault in NodeFault["fault"]]?: AnomalyKind } = {
+const CHECKS_BY_FAULT: { readonly [fault in NodeFault["fault"]]?: CommonCheck } = {
   deadlock: "deadlock",
   exited: "exit",
-  "broken-invariant": "wrong-answer",
+  "broken-invariant": "assertion",
   "data-race": "data-race",
   "not-json": "bad-output",
   "malformed-message": "bad-output",
   "unknown-address": "bad-output",
   "unterminated-reply": "bad-output",
   "late-reply": "late-reply",
+};
+
+const CHECKS_BY_OMISSION: { readonly [kind in Omission["kind"]]: AnomalyCheck } = {
+  "lost-commit": "wrong-commit",
+  "unread-write": "unread-write",
 };
 
 /** These are certainly mistakes. So even a tolerated one counts once the run has failed for another reason. */
@@ -44,7 +51,7 @@ export function listAnomalies(run: Run, verdict: RunVerdict, isCutShort = false)
     ...parts.flatMap((part) => classifyPart(run, part, isCutShort)),
     ...classifyMissingReplies(run, verdict),
     ...findMalformedRequests(run).map(
-      ({ request }): Anomaly => ({ kind: "bad-output", isTolerated: true, at: request.at }),
+      ({ request }): Anomaly => ({ ...toAnomaly("bad-output"), isTolerated: true, at: request.at }),
     ),
   ];
   const hasFailed = anomalies.some(({ isTolerated }) => !isTolerated);
@@ -53,6 +60,10 @@ export function listAnomalies(run: Run, verdict: RunVerdict, isCutShort = false)
       hasFailed && CERTAIN_MISTAKES.includes(each.kind) ? { ...each, isTolerated: false } : each,
     )
     .sort((a, b) => rank(a) - rank(b));
+}
+
+function toAnomaly(check: CommonCheck | "low-availability"): Anomaly {
+  return { kind: check === "assertion" ? "wrong-answer" : check, check };
 }
 
 function rank({ kind, isTolerated }: Anomaly): number {
@@ -65,32 +76,34 @@ function classifyPart(run: Run, { valid, analysis }: PartVerdict, isCutShort: bo
     return analysis.faults.flatMap((event) => classifyFault(run, event, !analysis.errors.has(event)));
   if (analysis.kind === "exceptions") {
     const hasTimeout = analysis.operations.some((op) => isTimeout(run, op));
-    return hasTimeout ? [{ kind: "unanswered-request", isTolerated: true }] : [];
+    return hasTimeout ? [{ ...toAnomaly("unanswered-request"), isTolerated: true }] : [];
   }
   if (valid === true) return [];
   switch (analysis.kind) {
     case "stats":
-      return [{ kind: "never-ok", isTolerated: valid !== false }];
+      return [{ ...toAnomaly("never-ok"), isTolerated: valid !== false }];
     case "availability":
-      return [{ kind: "low-availability" }];
+      return [toAnomaly("low-availability")];
     case "mistakes":
-      return [...analysis.mistakes].map(([mistake, at]) => {
-        const isLogged = mistake === "failed-assertion" || mistake === "logged-data-race";
-        return { kind: isLogged ? "wrong-answer" : "bad-output", at };
+      return [...analysis.mistakes].map(([mistake, at]): Anomaly => {
+        if (mistake === "logged-data-race") return { kind: "wrong-answer", check: "data-race", at };
+        return { ...toAnomaly(mistake === "failed-assertion" ? "assertion" : "bad-output"), at };
       });
     case "final-phase": {
       const open = analysis.open.map(
         ({ node, last, omission }): Anomaly =>
           omission === undefined
-            ? { kind: "no-final-answer", node, at: last.completion.time }
-            : { kind: "missing-update" },
+            ? { ...toAnomaly("no-final-answer"), node, at: last.completion.time }
+            : { kind: "missing-update", check: CHECKS_BY_OMISSION[omission.kind] },
       );
-      return analysis.disagreement === null ? open : [...open, { kind: "missing-update" }];
+      return analysis.disagreement === null
+        ? open
+        : [...open, { kind: "missing-update", check: "wrong-total" }];
     }
     case "malformed-operation":
-      return [{ kind: "wrong-answer", at: analysis.error.operation.time }];
+      return [{ kind: "wrong-answer", check: "bad-output", at: analysis.error.operation.time }];
     case "model-error":
-      return [{ kind: "undecided" }];
+      return [{ kind: "undecided", check: null }];
     default:
       return classifyWorkload(analysis, valid, isCutShort);
   }
@@ -99,8 +112,8 @@ function classifyPart(run: Run, { valid, analysis }: PartVerdict, isCutShort: bo
 function classifyFault(run: Run, event: NodeFaultEvent, isTolerated: boolean): readonly Anomaly[] {
   const { node, at, fault } = event;
   // A reply to a client that never asked is misaddressed rather than late.
-  const kind = findUnrequestedReplyType(run, event) === null ? KINDS_BY_FAULT[fault.fault] : "bad-output";
-  return kind === undefined ? [] : [{ kind, isTolerated, node, at }];
+  const check = findUnrequestedReplyType(run, event) === null ? CHECKS_BY_FAULT[fault.fault] : "bad-output";
+  return check === undefined ? [] : [{ ...toAnomaly(check), isTolerated, node, at }];
 }
 
 function classifyMissingReplies(run: Run, verdict: RunVerdict): readonly Anomaly[] {
@@ -110,13 +123,13 @@ function classifyMissingReplies(run: Run, verdict: RunVerdict): readonly Anomaly
   const { silences, skipped } = findMissingReplies(run, lateness, listWaitingRequests(run, verdict));
   const failingRequests = listFailingRequests(run, verdict);
 
-  function classify(kind: AnomalyKind, requests: readonly ClientRequest[]): readonly Anomaly[] {
+  function classify(check: CommonCheck, requests: readonly ClientRequest[]): readonly Anomaly[] {
     const [first] = requests;
     if (first === undefined) return [];
     const { node, at } = first;
     const isTolerated = !requests.some(({ request }) => failingRequests.has(request.id));
-    const anomaly = { kind, isTolerated, node, at };
-    return lacksHandler(run, first) ? [anomaly, { ...anomaly, kind: "unanswered-type" }] : [anomaly];
+    const anomaly = { ...toAnomaly(check), isTolerated, node, at };
+    return lacksHandler(run, first) ? [anomaly, { ...anomaly, ...toAnomaly("unanswered-type") }] : [anomaly];
   }
   // A node in a storm may still be working through its backlog, so it has not stopped replying.
   const silenceKind = silences.length > 0 && hasFlood(run) ? "unanswered-request" : "silence";

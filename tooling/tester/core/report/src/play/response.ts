@@ -2,10 +2,14 @@
  * The response to a run request. The server of `glomers play --bin` sends it over HTTP, so it must be
  * serialisable as JSON.
  */
-import type { Evidence, MetricName } from "@gossip-glomers/challenges";
+import type { Check, Evidence, MetricName } from "@gossip-glomers/challenges";
 import type { PageData } from "../page-data.ts";
 
-export type RunResponse = (FinishedRun | StoppedRun) & { readonly evidence?: Evidence };
+export type RunResponse = (FinishedRun | StoppedRun) & {
+  readonly evidence?: Evidence;
+  /** The check that the run failed, apart from those in `limits`. Null or omitted if it is unknown. */
+  readonly failedCheck?: Check | null;
+};
 
 /** A run that reached its end and has a verdict. */
 export interface FinishedRun {
@@ -40,6 +44,8 @@ export interface StoppedRun {
 export interface LimitResult {
   /** Null for a rule of the lesson. */
   readonly metric: MetricName | null;
+  /** Set for a rule that is one of the part's conditions. */
+  readonly check?: Check;
   /** The limit, in words. */
   readonly text: string;
   /** Whether this is only a goal of the lesson, which a node may miss and still solve the step. */
