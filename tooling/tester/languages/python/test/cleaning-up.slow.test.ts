@@ -1,8 +1,10 @@
 /** No process and no file of a Python program outlives its command. */
+
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { expect, onTestFinished, test } from "vitest";
 import { describeOnPythons, load } from "./run-python.ts";
 
@@ -19,12 +21,16 @@ const STUCK = `
   sys.stderr.write("stuck " * 100_000 + "\\n")
   sum(itertools.repeat(0))`;
 
-const ENDS: Readonly<Record<string, (command: ChildProcess) => void>> = {
-  "an exit": (command) => command.stdin?.end(),
-  SIGINT: (command) => command.kill("SIGINT"),
-  SIGKILL: (command) => command.kill("SIGKILL"),
-  "the termination of its worker": (command) => command.stdin?.write("\n"),
-};
+type End = readonly [name: string, end: (command: ChildProcess) => void];
+
+const ENDS: readonly End[] = [
+  ["SIGKILL", (command) => command.kill("SIGKILL")],
+  ["the termination of its worker", (command) => command.stdin?.write("\n")],
+  ...includeIfNightly<End>(
+    ["an exit", (command) => command.stdin?.end()],
+    ["SIGINT", (command) => command.kill("SIGINT")],
+  ),
+];
 
 /** Lists the processes that have this folder in their command line: the keeper, the fork servers and the nodes. */
 function listProcesses(folder: string): string[] {
@@ -33,7 +39,7 @@ function listProcesses(folder: string): string[] {
 }
 
 describeOnPythons("a command", (createProgram) => {
-  test.each(Object.entries(ENDS))("leaves nothing after %s, while a node is stuck", async (_end, end) => {
+  test.each(ENDS)("leaves nothing after %s, while a node is stuck", async (_end, end) => {
     const program = createProgram(STUCK);
     const temporary = join(program.root, "tmp");
     mkdirSync(temporary);

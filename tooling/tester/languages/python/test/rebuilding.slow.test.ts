@@ -84,7 +84,7 @@ describe.each(listPythons())("a new version, with Python $version", { timeout: 6
     expect((await save({ "names.py": "MARK = 1" })).reports.names).toBe("1");
   });
 
-  it("sees a module or a package that has come to shadow a standard one", async () => {
+  it("sees a module or a package that has come to shadow a standard one", { tags: "nightly" }, async () => {
     const { save, directory } = watchProject();
     expect((await save({ "node.py": NODE, "names.py": "", "uuid/notes.txt": "" })).reports.uuid).toBe(
       "unmarked",

@@ -104,7 +104,14 @@ function listTestedVersions(): readonly string[] {
   return versions;
 }
 
+/** A pyenv or asdf shim is slow to start, and every test file asks for the interpreter. */
+const descriptions = new Map<string, Description | null>();
+
 function describePython(command: string): Description | null {
+  return descriptions.getOrInsertComputed(command, askInterpreter);
+}
+
+function askInterpreter(command: string): Description | null {
   const { status, stdout } = spawnSync(command, ["-I", "-c", DESCRIBE_INTERPRETER], { encoding: "utf8" });
   return status === 0 ? JSON.parse(stdout) : null;
 }
