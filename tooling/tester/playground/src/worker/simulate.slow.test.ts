@@ -5,6 +5,7 @@
  * short.
  */
 
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { ANY_NUMBER, ANY_TEXT, ANY_WORD, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { expect, test } from "vitest";
@@ -76,7 +77,7 @@ export function server(node) {
   });
 });
 
-test.each(["", "--latency 10 --jitter"])(
+test.each(["", ...includeIfNightly("--latency 10 --jitter")])(
   "a storm gets the terminal's explanation, and its line %s",
   async (flags) => {
     const code = `import { broadcast } from "@gossip-glomers/protocol";
@@ -110,7 +111,9 @@ export function server(node) {
   },
 );
 
-test("a storm caused by a throwing handler is explained by the error and the misspelt field", async () => {
+test("a storm caused by a throwing handler is explained by the error and the misspelt field", {
+  tags: "nightly",
+}, async () => {
   const code = editSolution(
     "3e",
     ...FULL_MESH,
