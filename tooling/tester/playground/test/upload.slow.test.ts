@@ -37,8 +37,7 @@ function readRunFiles(run: string): { readonly [path: string]: Uint8Array } {
 const checkOnDisk = (run: string): PageData => buildPageData(readJudgedRun(join(MAELSTROM_RUNS, run), disk));
 
 function getExpectedHeadline(run: string): string {
-  const { valid, findings, success } = checkOnDisk(run);
-  return ((valid === true ? undefined : findings[0]?.story) ?? success).headline;
+  return checkOnDisk(run).summary.headline;
 }
 
 const chooseFile = (page: Page, name: string, content: Uint8Array | string): Promise<void> =>

@@ -143,18 +143,14 @@ describe("checking one run", () => {
       );
       const { code, out } = await check(["echo/run"], {}, false, store);
       expect(code).toBe(exitCode.unknown);
-      expect(out).toMatch(
-        /^UNKNOWN {2}echo in echo\/run: the only operation succeeded, with a warning\.\nWARNING {2}The run was interrupted by SIGINT/,
-      );
-      expect(out).toMatch(
-        /\nStored {6}UNKNOWN: no verdict to compare with, because it was interrupted by SIGINT \(Ctrl-C\)$/,
-      );
+      expect(out).toMatch(/^UNKNOWN {2}The run was interrupted by SIGINT/);
+      expect(out).toMatch(/\nStored {6}UNKNOWN: no verdict to compare with, because the run did not finish$/);
       expect(JSON.parse((await check(["echo/run"], {}, true, store)).out)).toMatchObject({
         valid: "unknown",
         agrees: null,
       });
       expect((await check(["echo", "echo"], {}, false, store)).out).toMatch(
-        / UNKNOWN +UNKNOWN +– it was interrupted .*\n[\s\S]*\n0 of 0 stored verdicts agree with ours\. 2 runs did not finish\.$/,
+        / UNKNOWN +UNKNOWN +– +The run was interrupted .*\n[\s\S]*\n0 of 0 stored verdicts agree with ours\. 2 runs did not finish\.$/,
       );
     });
 
@@ -167,16 +163,14 @@ describe("checking one run", () => {
       expect(out).toMatch(
         regex`^UNKNOWN {2}${phrase("test-crashed")}\n {9}n0 did not reply to init within 10 s\.\n\n {2}It wrote nothing to stderr\.\n`,
       );
-      expect(out).toMatch(/\nStored {6}UNKNOWN: no verdict to compare with, because the test crashed$/);
+      expect(out).toMatch(/\nStored {6}UNKNOWN: no verdict to compare with, because the run did not finish$/);
     });
 
-    test("warns that it is incomplete if the process was killed", async () => {
+    test("says that it is incomplete if the process was killed", async () => {
       storeRun(null);
       const { code, out } = await check(["echo/run"], {}, false, store);
       expect(code).toBe(exitCode.unknown);
-      expect(out).toMatch(
-        regex`^UNKNOWN .*\nWARNING {2}${phrase("run-incomplete")}\n {9}${phrase("no-results-file")}`,
-      );
+      expect(out).toMatch(regex`^UNKNOWN {2}${phrase("run-incomplete")}\n {9}${phrase("no-results-file")}`);
     });
 
     test("disagrees if the stored results contradict the partial history", async () => {
@@ -201,8 +195,12 @@ describe("checking one run", () => {
       '{"arguments":["test","-w","unique-ids","--nemesis","partition"]}',
     );
     const warning = phrase("no-partition-started");
+    // The run is invalid, so better partitions would add nothing.
+    expect((await check(["run"], {}, false, store)).out).not.toMatch(toPattern(warning));
+    const operation = (type: string) => `{:process 0, :type :${type}, :f :generate, :value 1, :time 1}`;
+    writeFileSync(join(store, "run/history.edn"), `${operation("invoke")}\n${operation("ok")}`);
     expect((await check(["run"], {}, false, store)).out).toMatch(
-      regex`warning {2}${warning}\s+${phrase("advice-partition-starts-with-first-operation")}`,
+      regex`WARNING {2}${warning}\s+${phrase("advice-partition-starts-with-first-operation")}`,
     );
     expect((await check(["unique-ids/004"])).out).not.toMatch(toPattern(warning));
   });
@@ -220,6 +218,13 @@ describe("checking one run", () => {
     expect(code).toBe(exitCode.invalid);
     expect(JSON.parse(out)).toStrictEqual({
       valid: false,
+      summary: {
+        outcome: "invalid",
+        part: null,
+        headline: expect.stringContaining("in_reply_to"),
+        because: expect.stringContaining("msg_id"),
+        maelstrom: { valid: false, note: "" },
+      },
       measures: { "msgs/op": 0, "server messages": 0, "server bytes": 0, availability: 0 },
       workload: {
         "valid?": false,
@@ -333,11 +338,11 @@ describe("a history file", () => {
     expect(lines.filter((line) => line.includes('"kind":"op"'))).toHaveLength(4);
   });
 
-  test("in which nothing succeeded is unknown, with a warning", async () => {
+  test("in which nothing succeeded is unknown for that reason", async () => {
     const text = REGISTER.replaceAll(":type :ok", ":type :fail");
     const { code, out } = await checkFile("register.edn", text);
     expect(code).toBe(exitCode.unknown);
-    expect(out).toMatch(regex`WARNING {2}${phrase("never-succeeded", { type: "write", attemptCount: 1 })}`);
+    expect(out).toMatch(regex`^UNKNOWN {2}${phrase("never-succeeded", { type: "write", attemptCount: 1 })}`);
     expect(out).toMatch(regex`warning {2}${phrase("never-succeeded", { type: "read", attemptCount: 1 })}`);
   });
 
@@ -476,7 +481,7 @@ describe("several runs", () => {
       writeFileSync(join(folder, "results.edn"), "{:valid? true}");
     }
     const { out } = await check(["."], {}, false, store);
-    expect(out).toMatch(/ INVALID +VALID +only with --maelstrom-compat$/m);
+    expect(out).toMatch(/ INVALID +VALID +only with --maelstrom-compat +Value 7 /m);
     expect(out).toContain(
       "1 of 2 stored verdicts agree with ours. 1 run agrees only with --maelstrom-compat.",
     );
@@ -487,8 +492,8 @@ describe("several runs", () => {
   test("are printed as a table, and the worst decides the exit code", async () => {
     const { code, out } = await check(["echo", "broadcast"]);
     expect(code).toBe(exitCode.invalid);
-    expect(out).toMatch(/^echo\/012 +echo +VALID +VALID +yes$/m);
-    expect(out).toMatch(/^broadcast\/013 +broadcast +UNKNOWN +UNKNOWN +yes$/m);
+    expect(out).toMatch(/^echo\/012 +echo +VALID +VALID +yes +Every echo /m);
+    expect(out).toMatch(/^broadcast\/013 +broadcast +UNKNOWN +UNKNOWN +yes +Nothing could be checked/m);
     expect(out).toMatch(/\n3 of 3 stored verdicts agree with ours\.$/);
     expect((await check(["echo/012", "broadcast/013"])).code).toBe(exitCode.unknown);
   });

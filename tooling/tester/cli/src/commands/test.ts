@@ -179,7 +179,6 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   const { subject, options, seed } = test;
   const root = resolve(directory, options.store);
   const argv = withoutOptions(context.argv, [verboseOption]);
-  const showsScreen = !verbose && context.results?.isJson !== true;
   function announceShrinking(found: CompletedRun): void {
     // A pipe already has its line of progress.
     if (output.interactive) announceFailure(found.outcome, SHRINKING, output);
@@ -206,7 +205,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
       interruption.reclaimSignals();
       if (subject.kind !== "bin") announceFailure(judged.outcome, SEEKING_CAUSE, output);
     },
-    smallRun: showsScreen ? { version, onStart: announceShrinking } : undefined,
+    smallRun: verbose ? undefined : { version, onStart: announceShrinking },
   };
   const storeConfig = { root, version, onCreated: watch?.claimRun };
   const running = runAndStore(test, config, storeConfig);
@@ -216,7 +215,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   const timeNote = await chooseTimeNote(run, isBrief, context);
   printRun(run, folder, context, { isBrief, timeNote, shrunk });
   const name = `${run.options.workload}, seed ${run.seed}`;
-  context.results?.add(() => describeTest(name, run, folder, directory));
+  context.results?.add(() => describeTest(name, run, folder, directory, shrunk));
   const note = warnOfLargeStore(root, options.store);
   if (note !== null) output.printError(note);
   return run.outcome;

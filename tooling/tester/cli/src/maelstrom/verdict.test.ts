@@ -22,7 +22,7 @@ test.each([
 test("a run without a history gets a report, but no verdict", () => {
   const directory = createProject({ "run/jepsen.log": "" });
   expect(renderRecheck(recheck(`${directory}/run`, NO_OVERRIDES), directory, { colours: false })).toMatch(
-    /^UNKNOWN .* no operation of this workload was found.*\nWARNING +The run is incomplete\./,
+    /^UNKNOWN +The run is incomplete\..* no operation of this workload was found/s,
   );
 });
 

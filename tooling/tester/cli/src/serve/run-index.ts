@@ -1,10 +1,14 @@
-import { existsSync, realpathSync, statSync } from "node:fs";
+import { existsSync, lstatSync, realpathSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { type RunSummary, readTitle } from "@gossip-glomers/report/html";
+import { readJudgedRun } from "@gossip-glomers/engine/stored";
+import { type RunSummary, summarizeRun } from "@gossip-glomers/report";
+import { type ListedRun, readSummary } from "@gossip-glomers/report/html";
+import { measureRun } from "@gossip-glomers/runner/memory/admit-run";
 import { findCurrentRun } from "@gossip-glomers/runner/store/find-runs";
+import { readShrunkRun } from "@gossip-glomers/runner/store/shrunk-run";
 import { isPageOutdated, PAGE_FILE } from "@gossip-glomers/runner/store/write-page";
 import { readBytes, readHead } from "@gossip-glomers/trace/file-system";
-import { findRuns } from "@gossip-glomers/trace/store";
+import { disk, findRuns } from "@gossip-glomers/trace/store";
 
 /**
  * Assume that a run was killed if its history has not grown for this long. This must exceed the 10 s recovery
@@ -12,33 +16,36 @@ import { findRuns } from "@gossip-glomers/trace/store";
  */
 const MAX_SILENCE_MS = 15_000;
 
-/** Enough of a file's start or end to contain a page's title, or a history's last operation. */
-const EXCERPT_BYTES = 2000;
+/** Enough of a file's start or end to contain a page's summary, or a history's last operation. */
+const EXCERPT_BYTES = 8000;
 
-/** Enough of the end of results.edn to contain the overall `:valid?`, which is its last entry. */
-const VERDICT_BYTES = 100;
-
-type RunStatus = Pick<RunSummary, "state" | "text">;
+type RunStatus = ListedRun["status"];
 
 /**
- * Summarises the runs of a store. The page polls this list, so it must be cheap: only the ends of files are
- * read, and the status of a finished run is cached.
+ * Lists the runs of a store. The page polls this list, so it must be cheap: a run's summary comes from its
+ * stored page, and a run without one is checked only on request.
  */
 export class RunIndex {
   readonly #store: string;
-  readonly #finishedRuns = new Map<string, RunStatus>();
+  /** `version` changes when a run that had not finished writes more. */
+  readonly #cache = new Map<string, { readonly version: string; readonly status: RunStatus }>();
 
   /** @param store - an absolute path, which need not exist yet */
   constructor(store: string) {
     this.#store = store;
   }
 
-  /** Lists the runs, newest first. */
-  list(): readonly RunSummary[] {
-    const runs = this.#listDirectories().map((directory) => ({
-      name: this.#toName(directory),
-      ...this.#readStatus(directory),
-    }));
+  /**
+   * Lists the runs, newest first.
+   *
+   * @param namesToCheck - may be untrusted
+   */
+  async list(namesToCheck: readonly string[] = []): Promise<readonly ListedRun[]> {
+    const runs: ListedRun[] = [];
+    for (const directory of this.#listDirectories()) {
+      const name = this.#toName(directory);
+      runs.push({ name, status: await this.#readStatus(directory, namesToCheck.includes(name)) });
+    }
     return runs.sort((a, b) => getTimestamp(b).localeCompare(getTimestamp(a)));
   }
 
@@ -58,49 +65,62 @@ export class RunIndex {
     return relative(this.#store, directory).split(sep).join("/");
   }
 
-  #readStatus(directory: string): RunStatus {
-    const cached = this.#finishedRuns.get(directory);
-    if (cached !== undefined) return cached;
-    if (!existsSync(join(directory, "results.edn"))) return readUnfinishedStatus(directory, this.#store);
-    const status = readFinishedStatus(directory);
-    this.#finishedRuns.set(directory, status);
+  async #readStatus(directory: string, mayCheck: boolean): Promise<RunStatus> {
+    const cached = this.#cache.get(directory);
+    if (cached?.version === FINISHED && cached.status !== UNCHECKED) return cached.status;
+    const version = readVersion(directory);
+    const progress = version === FINISHED ? null : readProgress(directory, this.#store);
+    if (progress !== null) return progress;
+    let status = cached?.version === version ? cached.status : (readStoredSummary(directory) ?? UNCHECKED);
+    if (status === UNCHECKED && mayCheck) status = await checkRun(directory);
+    this.#cache.set(directory, { version, status });
     return status;
   }
 }
 
-function readFinishedStatus(directory: string): RunStatus {
-  const state = readVerdict(directory);
+const FINISHED = "finished";
+const UNCHECKED: RunStatus = { outcome: "unchecked", headline: "" };
+
+function readVersion(directory: string): string {
+  if (existsSync(join(directory, "results.edn"))) return FINISHED;
+  const files = ["jepsen.log", "history.edn"].map((name) => join(directory, name));
+  return files.map((file) => statSync(file, { throwIfNoEntry: false })?.size).join();
+}
+
+/** Returns null unless the run has a current page. A symbolic link is ignored, as it may lead out of the store. */
+export function readStoredSummary(directory: string): RunSummary | null {
   const page = join(directory, PAGE_FILE);
-  if (existsSync(page) && !isPageOutdated(directory))
-    return { state, text: readTitle(readHead(page, EXCERPT_BYTES)) ?? "" };
-  // Runs of a sweep and of Maelstrom have no page to take the headline from.
-  return { state, text: state === "valid" ? "" : "See its report." };
+  if (!lstatSync(page, { throwIfNoEntry: false })?.isFile() || isPageOutdated(directory)) return null;
+  return readSummary(readHead(page, EXCERPT_BYTES));
 }
 
-function readVerdict(directory: string): RunSummary["state"] {
-  const tail = readTail(join(directory, "results.edn"), VERDICT_BYTES);
-  const valid = /:valid\? :?(\w+)\}\s*$/.exec(tail)?.[1];
-  if (valid === "true") return "valid";
-  return valid === "false" ? "invalid" : "unknown";
+async function checkRun(directory: string): Promise<RunStatus> {
+  if ((await measureRun(directory)).kind !== "fits")
+    return { outcome: "unreadable", headline: "The run is too large to check here. Use glomers check." };
+  try {
+    return summarizeRun(readJudgedRun(directory, disk), readShrunkRun(directory));
+  } catch (error) {
+    return { outcome: "unreadable", headline: error instanceof Error ? error.message : String(error) };
+  }
 }
 
-/** A run without results is still in progress, or was killed. */
-function readUnfinishedStatus(directory: string, store: string): RunStatus {
+/** Returns null unless the run is in progress. */
+function readProgress(directory: string, store: string): RunStatus | null {
   const history = join(directory, "history.edn");
   const isRunning =
     findCurrentRun(store) === realpathSync(directory) &&
     existsSync(history) &&
     Date.now() - statSync(history).mtimeMs <= MAX_SILENCE_MS;
-  if (!isRunning) return { state: "unknown", text: "It has not finished." };
+  if (!isRunning) return null;
   const elapsedNs = [...readTail(history, EXCERPT_BYTES).matchAll(/:time (\d+)/g)].at(-1)?.[1];
   return {
-    state: "running",
-    text: elapsedNs === undefined ? "" : `${(Number(elapsedNs) / 1e9).toFixed(0)} s`,
+    outcome: "running",
+    headline: elapsedNs === undefined ? "" : `${(Number(elapsedNs) / 1e9).toFixed(0)} s`,
   };
 }
 
 /** A run's name is `<workload>/<timestamp>`. */
-function getTimestamp({ name }: RunSummary): string {
+function getTimestamp({ name }: ListedRun): string {
   return name.slice(name.lastIndexOf("/") + 1);
 }
 

@@ -65,10 +65,12 @@ function sendRequest(path: string, options: { method?: string; host?: string } =
 }
 
 describe("glomers serve", () => {
-  it("lists the runs, with links to their pages", async () => {
-    const { text } = await sendRequest("/");
+  it("lists the runs with links to their pages, and checks only those that it is asked to", async () => {
+    expect((await sendRequest("/")).text).toContain('echo/1</a></td><td class="unchecked">');
+    const { text } = await sendRequest("/rows?check=echo/1");
+    expect(text).toContain('echo/linked</a></td><td class="unchecked">');
     expect(text).toContain('<a href="/run/echo/1/">echo/1</a></td><td class="good">valid</td>');
-    expect((await sendRequest("/run/echo/1/")).text).toContain("Every echo came back as it was sent.");
+    expect((await sendRequest("/run/echo/1/")).text).toContain("Every echo that came back");
   });
 
   it("renders an older release's page anew, because its command would now make another run", async () => {
@@ -119,7 +121,7 @@ describe("glomers serve", () => {
   it("follows no link out of the store", async () => {
     const { status, text } = await sendRequest("/run/echo/linked/");
     expect(status).toBe(200);
-    expect(text).toContain("Every echo came back as it was sent.");
+    expect(text).toContain("Every echo that came back");
   });
 
   it("rejects a malformed URL, a POST and a foreign host name", async () => {

@@ -9,10 +9,11 @@ import { createServer, type Server } from "node:http";
 import { join } from "node:path";
 import { hasFormerDefaults, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { renderRunList, renderRunRows } from "@gossip-glomers/report/html";
-import { isPageOutdated, PAGE_FILE, renderRunPage } from "@gossip-glomers/runner/store/write-page";
+import { measureRun } from "@gossip-glomers/runner/memory/admit-run";
+import { PAGE_FILE, renderRunPage } from "@gossip-glomers/runner/store/write-page";
 import { disk } from "@gossip-glomers/trace/store";
 import { isAllowedHost, respond } from "./http.ts";
-import { RunIndex } from "./run-index.ts";
+import { RunIndex, readStoredSummary } from "./run-index.ts";
 
 export interface StoreServerConfig {
   /** The store's absolute path. */
@@ -24,7 +25,7 @@ export interface StoreServerConfig {
 
 export function createStoreServer({ store, displayName, allowedHosts }: StoreServerConfig): Server {
   const runs = new RunIndex(store);
-  return createServer((request, response) => {
+  return createServer(async (request, response) => {
     const { method, url = "/", headers } = request;
     if (allowedHosts !== null && !isAllowedHost(allowedHosts, headers.host)) {
       return respond(response, 403, "This host name is not allowed.");
@@ -36,12 +37,13 @@ export function createStoreServer({ store, displayName, allowedHosts }: StoreSer
     }
     try {
       const path = url.replace(/[?#].*$/s, "");
-      if (path === "/") return respond(response, 200, renderRunList(displayName, runs.list()));
-      if (path === "/rows") return respond(response, 200, renderRunRows(runs.list()));
+      if (path === "/") return respond(response, 200, renderRunList(displayName, await runs.list()));
+      const namesToCheck = new URLSearchParams(url.slice(path.length)).getAll("check");
+      if (path === "/rows") return respond(response, 200, renderRunRows(await runs.list(namesToCheck)));
       const encodedName = /^\/run\/(.+?)\/?$/s.exec(path)?.[1];
       const directory = encodedName === undefined ? null : runs.find(decodeURIComponent(encodedName));
       if (directory === null) return respond(response, 404, "Run not found.");
-      respond(response, 200, loadPage(directory));
+      respond(response, 200, await loadPage(directory));
     } catch (error) {
       const status = error instanceof URIError ? 400 : 500;
       respond(response, status, error instanceof Error ? error.message : String(error));
@@ -50,14 +52,15 @@ export function createStoreServer({ store, displayName, allowedHosts }: StoreSer
 }
 
 /** Returns the stored page, or renders one. A symbolic link is ignored, as it may lead out of the store. */
-function loadPage(directory: string): string {
+async function loadPage(directory: string): Promise<string> {
   const path = join(directory, PAGE_FILE);
   const isStored = existsSync(path) && lstatSync(path).isFile();
   const render = (): string => renderRunPage(directory, readJudgedRun(directory, disk));
   if (!isStored) return render();
-  // Serve the stored page, unless it is outdated or comes from a release with different defaults. In the
-  // latter case, the command on the page would no longer reproduce the run.
-  if (!hasFormerDefaults(directory, disk) && !isPageOutdated(directory)) return readFileSync(path, "utf8");
+  // A page without a summary is from an earlier release, and may contradict the list. If that release had other
+  // defaults, the command on the page would no longer reproduce the run.
+  const isCurrent = readStoredSummary(directory) !== null && !hasFormerDefaults(directory, disk);
+  if (isCurrent || (await measureRun(directory)).kind !== "fits") return readFileSync(path, "utf8");
   try {
     return render();
   } catch {

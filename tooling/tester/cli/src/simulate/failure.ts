@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { describeOptionWarnings, render } from "@gossip-glomers/diagnostics";
 import { hasOperations, shellQuote } from "@gossip-glomers/engine";
 import { getUserDirectory } from "@gossip-glomers/host/worker/scratch-directory";
+import { listFindings } from "@gossip-glomers/report";
 import {
   createStyle,
   escapeControls,
@@ -68,9 +69,9 @@ function renderFailure({ outcome }: CompletedRun, code: RunCode | null): readonl
     const listing = code === null ? [] : renderSetupCode(code, runOfEvents(outcome.events), style);
     return [`The run crashed: ${outcome.reason}`, listing.join("\n")];
   }
-  const { valid, findings, run } = outcome.judged;
-  const reason = valid === "unknown" ? findings.find(({ kind }) => kind === "unfired-fault") : undefined;
-  const first = reason ?? findings[0];
+  const { run } = outcome.judged;
+  const findings = listFindings(outcome.judged);
+  const [first] = findings;
   if (first === undefined) return ["The verdict is unknown, for an unknown reason."];
   const { headline, because } = first.story;
   const disagreement = findings.find(({ kind }) => kind === "verdicts-differ")?.summary ?? "";

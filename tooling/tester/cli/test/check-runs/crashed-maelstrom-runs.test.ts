@@ -349,22 +349,13 @@ describe("a store with a finished run and a crashed one", () => {
   test("lists both, and exits with the code of the finished one", async () => {
     const { code, out } = await check(createMixedStore(), "store");
     expect(code).toBe(0);
-    expect(out).toMatch(/^store\/echo\/2 +echo +UNKNOWN +CRASHED +– n0 exited with status 1$/m);
+    expect(out).toMatch(/^store\/echo\/2 +echo +UNKNOWN +CRASHED +– .*n0 exited with status 1\./m);
     expect(out).toContain("1 of 1 stored verdicts agree with ours. 1 run did not finish.");
   });
 
-  test("is still one object in JSON, with a note on the other run", async () => {
-    const { code, out, err } = await check(createMixedStore(), "store", true);
-    expect([code, JSON.parse(out).valid]).toEqual([0, true]);
-    expect(err).toMatch(/^note: store\/echo\/2: /);
-  });
-
-  test("has only the finished runs in JSON, if there are several", async () => {
-    const directory = createMixedStore();
-    copyFolder(join(MAELSTROM_RUNS, "echo/012"), join(directory, "store/echo/3"));
-    const { code, out, err } = await check(directory, "store", true);
-    expect([code, JSON.parse(out)]).toMatchObject([0, [{ agrees: true }, { agrees: true }]]);
-    expect(err).toMatch(/^note: store\/echo\/2: /);
+  test("has both in JSON", async () => {
+    const { code, out } = await check(createMixedStore(), "store", true);
+    expect([code, JSON.parse(out)]).toMatchObject([0, [{ valid: true }, { valid: "unknown" }]]);
   });
 
   test("exits with the code of the finished one, although the other has damaged results", async () => {

@@ -6,10 +6,12 @@ import { expect, it } from "vitest";
 import { runPart } from "../utils/failed-part.ts";
 import { glomers } from "../utils/glomers.ts";
 
-it("the part adds one field to check --json, and a damaged file only takes that away", async () => {
+it("the part adds row to check --json and decides its summary, and a damaged file changes nothing else", async () => {
   const { directory } = await runPart("6b", "waits-for-service");
   const readJson = async () => JSON.parse((await glomers(directory, "check", "store/latest", "--json")).out);
-  const { row: part, ...ofRun } = await readJson();
+  const { row: part, summary, ...fields } = await readJson();
+  const ofRun = { ...fields, summary: expect.objectContaining({ outcome: "valid", part: null }) };
+  expect(summary.outcome).toBe("failed");
   expect(ofRun.valid).toBe(true);
   expect(part).toMatchObject({
     challenge: "6b",

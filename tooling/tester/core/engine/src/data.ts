@@ -31,6 +31,7 @@ export {
   hasFailed,
   hasUnfiredFault,
   isServedOnlyAtEnd,
+  readValidity,
   type Status,
   toStatus,
 } from "./run/status.ts";

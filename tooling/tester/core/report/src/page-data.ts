@@ -3,6 +3,7 @@
 import type { Validity } from "@gossip-glomers/checkers";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds, RunCode } from "@gossip-glomers/trace";
+import type { RunSummary } from "./summary/run-summary.ts";
 
 export type PageData = {
   readonly workload: string;
@@ -12,12 +13,9 @@ export type PageData = {
   /** Null for a Maelstrom run, which has no seed. */
   readonly seed: number | null;
   readonly valid: Validity;
-  /** Set if a part of a challenge did not pass because of this run. */
-  readonly part?: PartVerdict;
+  readonly summary: RunSummary;
   /** Set if the way in which we ran the nodes may have caused the failure. */
   readonly caveat?: string;
-  /** The headline to show if the run is valid, or has no finding. */
-  readonly success: Headline;
   /** Set if the history has no times, so that the page shows none. */
   readonly isUntimed?: true;
   /** The most important finding comes first. */
@@ -37,19 +35,6 @@ export type PageData = {
   readonly shrunk?: ShrunkPage;
 };
 
-export type PartVerdict = {
-  /**
-   * For example "Challenge 3c failed". Shown instead of the run's verdict, because a valid run can still fail
-   * a challenge.
-   */
-  readonly label: string;
-  /**
-   * Whether the first finding explains why the part failed. If not, the findings are only warnings, and
-   * `success` holds the reason.
-   */
-  readonly leadsWithFinding: boolean;
-};
-
 export type ShrunkPage = {
   /** For example "Shrunk run (a simpler reproduction) on 2 nodes". */
   readonly caption: string;
@@ -57,8 +42,7 @@ export type ShrunkPage = {
   readonly trace: string;
 };
 
-/** The page's heading, and a sentence or two below it. */
-export type Headline = { readonly headline: string; readonly because: string };
+export type { Headline } from "./summary/run-summary.ts";
 
 export type NodeLog = {
   readonly node: string;

@@ -10,7 +10,7 @@ import {
   UnknownWorkloadError,
   WRONG_WORKLOAD_ADVICE,
 } from "@gossip-glomers/engine/stored";
-import { buildPageData, leadWithPart, withRecording } from "@gossip-glomers/report";
+import { buildPageData, withRecording } from "@gossip-glomers/report";
 import { createStoppedRun, type RunResponse } from "@gossip-glomers/report/play";
 import { createMemoryFiles, StoreError } from "@gossip-glomers/trace";
 import type { CheckRequest } from "./messages.ts";
@@ -19,7 +19,7 @@ export function checkUpload({ files, path, workload }: CheckRequest): RunRespons
   try {
     const checked = checkRun(path, { ...NO_OVERRIDES, workload }, createMemoryFiles(files));
     const judged = toJudgedRun(checked);
-    const page = leadWithPart(buildPageData(judged), checked.part);
+    const page = buildPageData(judged);
     const code = parseRunCode(new TextDecoder().decode(files.get(`${path}/${CODE_FILE}`)));
     return {
       kind: "finished",

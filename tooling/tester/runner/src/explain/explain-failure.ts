@@ -21,7 +21,7 @@ import type { ShrunkRun } from "@gossip-glomers/report/terminal";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { readCodeFile } from "../store/code-file.ts";
-import { SHRUNK_FOLDER } from "../store/write-page.ts";
+import { SHRUNK_FOLDER } from "../store/shrunk-run.ts";
 import { withExperiments } from "./experiments.ts";
 import { excuseRealIo } from "./real-io.ts";
 import { saveCode } from "./save-code.ts";

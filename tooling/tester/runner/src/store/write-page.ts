@@ -4,14 +4,8 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
-import { hasFormerDefaults, printTrace, readJudgedRun, readStoredPart } from "@gossip-glomers/engine/stored";
-import {
-  buildPageData,
-  buildShrunkPage,
-  leadWithPart,
-  type PageData,
-  withRecording,
-} from "@gossip-glomers/report";
+import { hasFormerDefaults, printTrace, readStoredPart } from "@gossip-glomers/engine/stored";
+import { buildPageData, buildShrunkPage, withRecording } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
 import { writeAtomically } from "@gossip-glomers/trace/file-system";
 import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/trace/store";
@@ -20,11 +14,9 @@ import { debugCommandFor } from "./blame.ts";
 import { toBrowserUrl } from "./browser-url.ts";
 import { readCaveatFile } from "./caveat-file.ts";
 import { readCodeFile } from "./code-file.ts";
+import { readShrunkRun, SHRUNK_FOLDER } from "./shrunk-run.ts";
 
 export const PAGE_FILE = "page.html";
-
-/** The subfolder of a run that contains its shrunk version. */
-export const SHRUNK_FOLDER = "shrunk";
 
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
 const MAX_TRACE_BYTES = 150_000_000;
@@ -40,14 +32,18 @@ export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
   const code = readCodeFile(runPath);
   const caveat = readCaveatFile(runPath);
-  const runPage = buildPageData(withCurrentCommand(runPath, judged), debugCommand);
-  const page = leadWithPart(runPage, readStoredPart(runPath, disk));
+  const shrunk = readShrunkRun(runPath);
+  const shrunkFolder = join(runPath, SHRUNK_FOLDER);
+  const withPart = { ...withCurrentCommand(runPath, judged), part: readStoredPart(runPath, disk) };
+  const page = buildPageData(withPart, debugCommand, shrunk);
   const data = {
     ...page,
     findings: withRecording(page.findings, code, judged.run),
     ...(code !== null && { code }),
     ...(caveat !== null && { caveat }),
-    ...loadShrunkRun(runPath),
+    ...(shrunk !== null && {
+      shrunk: buildShrunkPage(withCurrentCommand(shrunkFolder, shrunk), readCodeFile(shrunkFolder)),
+    }),
   };
   return renderPage(data, loadGzippedTrace(runPath, judged));
 }
@@ -75,19 +71,6 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
 function withCurrentCommand(runPath: string, judged: JudgedRun): JudgedRun {
   if (judged.again === null || !hasFormerDefaults(runPath, disk)) return judged;
   return { ...judged, again: startWithThisCopy(judged.again) };
-}
-
-function loadShrunkRun(runPath: string): Pick<PageData, "shrunk"> {
-  const folder = join(runPath, SHRUNK_FOLDER);
-  if (!existsSync(folder)) return {};
-  try {
-    return {
-      shrunk: buildShrunkPage(withCurrentCommand(folder, readJudgedRun(folder, disk)), readCodeFile(folder)),
-    };
-  } catch {
-    // An unreadable shrunk run must not break the original run's page.
-    return {};
-  }
 }
 
 /** Returns null if the trace is too large. Maelstrom stores no trace, so one is built from its files. */

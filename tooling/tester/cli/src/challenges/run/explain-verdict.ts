@@ -132,7 +132,7 @@ export async function explainVerdict(
   };
   const rendered = renderFailure(run, failure, task.presentation);
 
-  const result = describeRun(run, folder, directory);
+  const result = describeRun(run, folder, directory, shrunk);
   const findings = [...result.findings];
   if (racingRun !== null && !findings.some(isRace))
     findings.push(...describeRun(racingRun, null, directory).findings.filter(isRace));

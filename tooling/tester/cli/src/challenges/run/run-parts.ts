@@ -66,7 +66,7 @@ export async function runParts(
    * user's own programs, only the first failure gets a brief report.
    */
   async function isWorthShrinking(id: string): Promise<boolean> {
-    if (isRealTime || options.verbose || context.results?.isJson === true) return false;
+    if (isRealTime || options.verbose) return false;
     return !isOwn || failureOrder.isFirst(id);
   }
 

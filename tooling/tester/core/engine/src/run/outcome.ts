@@ -1,6 +1,6 @@
 /** The outcome of a run: a verdict, or a crash that left nothing to judge. */
 import type { Anomaly, Validity } from "@gossip-glomers/checkers";
-import type { Finding } from "@gossip-glomers/diagnostics";
+import type { Finding, Phrase } from "@gossip-glomers/diagnostics";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import type {
   DatumRecord,
@@ -11,6 +11,7 @@ import type {
   TraceHeader,
 } from "@gossip-glomers/trace";
 import type { RealTimeNeed } from "../options/parsers.ts";
+import type { StoredPart } from "../stored/stored-part.ts";
 import type { Status } from "./status.ts";
 
 export type RunOutcome = JudgedOutcome<RunResult> | CrashedOutcome;
@@ -105,6 +106,12 @@ export interface JudgedRun
   > {
   /** The command line that repeats it, if it is known. */
   readonly again: string | null;
+  /** See `RunResult`. */
+  readonly interrupted?: string | null;
+  /** The challenge part that did not pass because of this run. */
+  readonly part?: StoredPart | null;
+  /** Set if Maelstrom stored the history. `valid` is null if it stored no results. */
+  readonly maelstrom?: { readonly valid: Validity | null; readonly failedAnalysis: readonly Phrase[] };
   /** The arguments of `maelstrom test`, if Maelstrom made the run and recorded them. */
   readonly maelstromArguments?: readonly string[] | null;
   /** The lines of each node's stderr, if the trace does not contain them. */

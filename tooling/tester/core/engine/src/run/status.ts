@@ -14,7 +14,13 @@ export function decideStatus(valid: Validity, run: Run): Status {
   return hasNodeExited(run) ? "crashed" : toStatus(valid);
 }
 
-export function toStatus(valid: Validity): Status {
+/** Reads the verdict from the content of results.edn. */
+export function readValidity(results: DatumRecord): Validity {
+  const valid = results["valid?"];
+  return typeof valid === "boolean" ? valid : "unknown";
+}
+
+export function toStatus(valid: Validity): Exclude<Status, "crashed"> {
   if (valid === "unknown") return "unknown";
   return valid ? "valid" : "invalid";
 }

@@ -126,14 +126,14 @@ function explainStop({ nodeLogs }: StoredRun, log: RunLog | null, hasMistakes: b
   if (log?.isInterrupted === true) {
     const text = "interrupted by a signal, such as Ctrl-C";
     if (errors.length === 0 && !hasMistakes) facts.push(phrase("advice-let-run-finish"));
-    return stoppedEarly(`it was ${text}`, {
+    return stoppedEarly({
       headline: phrase("run-interrupted", { text }),
       because: facts,
       details,
     });
   }
   const because = [explainMissingHistory(log), ...facts];
-  return stoppedEarly("it has no history", { headline: phrase("run-incomplete"), because, details });
+  return stoppedEarly({ headline: phrase("run-incomplete"), because, details });
 }
 
 function explainMissingHistory(log: RunLog | null): Phrase {

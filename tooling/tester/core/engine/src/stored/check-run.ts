@@ -49,7 +49,8 @@ import { parseTestArguments } from "../options/command-line.ts";
 import { OptionError } from "../options/option.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { judgeRun, withReplies } from "../run/judge-run.ts";
-import { decideStatus, type Status } from "../run/status.ts";
+import type { JudgedRun } from "../run/outcome.ts";
+import { decideStatus, readValidity, type Status } from "../run/status.ts";
 import { isMaelstromWorkload } from "../workloads/registry.ts";
 import { explainAbortedRun } from "./aborted-run.ts";
 import {
@@ -136,6 +137,8 @@ export interface CheckedRun {
   readonly crash: TestCrash | null;
   /** Why Maelstrom's own analysis of the history failed. Empty if it did not. */
   readonly failedAnalysis: readonly Phrase[];
+  /** See `JudgedRun`. */
+  readonly maelstrom?: JudgedRun["maelstrom"];
   /** The run's options, if it recorded them. */
   readonly header: TraceHeader | null;
   /** Returns null if the history is untimed. */
@@ -262,7 +265,8 @@ export function checkRun(
         ...(dependsOnStart ? [] : judged.findings.filter(isRelevant)),
         ...(start === null ? [] : [start.finding]),
         ...silent,
-        ...(stored.trace === null ? findIdlePartitions(stored, run) : []),
+        // A run that proves a mistake need not be repeated with better partitions.
+        ...(stored.trace === null && valid !== false ? findIdlePartitions(stored, run) : []),
         ...warnOfIncompleteJournal(stored),
         ...warnOfIgnoredFields(stored),
         ...assumed.map((content) => plainFinding("assumed", "warning", content)),
@@ -281,6 +285,7 @@ export function checkRun(
       comparison?.differences.length === 0 && isSameKind ? readStoredExperiments(directory, files) : null;
     return experiments === null ? triaged() : applyExperiments(run, triaged(), experiments);
   });
+  const failedAnalysis = explainFailedAnalysis(stored, log);
   return {
     directory,
     isBareHistory,
@@ -305,7 +310,9 @@ export function checkRun(
     comparison,
     unfinished,
     crash,
-    failedAnalysis: explainFailedAnalysis(stored, log),
+    failedAnalysis,
+    ...(config.isForeignRun &&
+      isMaelstromTest && { maelstrom: { valid: results && readValidity(results), failedAnalysis } }),
     header: resolveHeader(stored),
     latencies: () => (stored.timed ? summarizeLatencies(run) : null),
     countServerBytes: verdict.countServerBytes,
@@ -388,8 +395,7 @@ function acceptStoredVerdict(stored: StoredRun, config: CheckConfig, files: File
   const { directory, results } = stored;
   const run = buildRun(stored, null);
   const unfinished = detectUnfinished(stored, run, null);
-  const storedValid = results?.["valid?"];
-  const valid = typeof storedValid === "boolean" ? storedValid : "unknown";
+  const valid = readValidity(results ?? {});
   const findings =
     unfinished?.crashed === true || results === null ? [] : readStoredFindings(directory, files);
   return {

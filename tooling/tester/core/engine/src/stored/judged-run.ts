@@ -1,6 +1,6 @@
 /** Converts a checked run to the input of the HTML report. */
 
-import { type Files, type TraceHeader, traceHeaderLine, traceLine } from "@gossip-glomers/trace";
+import { type Files, lazily, type TraceHeader, traceHeaderLine, traceLine } from "@gossip-glomers/trace";
 import type { JudgedRun } from "../run/outcome.ts";
 import type { Workload } from "../workloads/workload.ts";
 import { type CheckedRun, checkRun, isAboutRun } from "./check-run.ts";
@@ -18,16 +18,25 @@ export function readJudgedRun(directory: string, files: Files, workload: Workloa
 }
 
 export function toJudgedRun(checked: CheckedRun): JudgedRun {
-  const { config, run, valid, results, findings, again, workloadFile, countServerBytes } = checked;
+  const { config, run, valid, results, again, workloadFile, countServerBytes, part, stored, maelstrom } =
+    checked;
+  // For a bare history file, also keep the notes on which settings we assumed. The reader needs them to
+  // understand the verdict.
+  const getFindings = lazily(() =>
+    checked.findings.filter((finding) => checked.isBareHistory || isAboutRun(finding)),
+  );
   return {
     header: checked.header ?? synthesizeHeader(config.workload, run),
     run,
     valid,
     results,
     countServerBytes,
-    // For a bare history file, also keep the notes on which settings we assumed. The reader needs them to
-    // understand the verdict.
-    findings: checked.isBareHistory ? findings : findings.filter(isAboutRun),
+    get findings() {
+      return getFindings();
+    },
+    interrupted: typeof stored?.interrupted === "string" ? stored.interrupted : null,
+    part,
+    ...(maelstrom !== undefined && { maelstrom }),
     again,
     workloadFile,
     maelstromArguments: checked.arguments,

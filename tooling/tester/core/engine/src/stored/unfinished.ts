@@ -10,7 +10,6 @@ import {
   phrase,
   plainFinding,
   render,
-  summarizeException,
 } from "@gossip-glomers/diagnostics";
 import type { RunLog } from "@gossip-glomers/maelstrom";
 import { lazily, type Run, type StoredRun, type TestCrash } from "@gossip-glomers/trace";
@@ -18,8 +17,6 @@ import { lazily, type Run, type StoredRun, type TestCrash } from "@gossip-glomer
 export interface Unfinished {
   /** Whether the test itself crashed, as opposed to being stopped from outside. */
   readonly crashed: boolean;
-  /** A short clause, such as `it was interrupted by SIGINT (Ctrl-C)`. */
-  readonly why: string;
   readonly findings: readonly Finding[];
 }
 
@@ -34,13 +31,13 @@ export function detectUnfinished(stored: StoredRun, run: Run, crash: TestCrash |
   // For a Maelstrom run, the log is the only evidence.
   if (trace === null) return null;
   if (results === null)
-    return stoppedEarly("it has no results.edn", {
+    return stoppedEarly({
       headline: phrase("run-incomplete"),
       because: [phrase("no-results-file")],
     });
   const { interrupted, error, stats } = results;
   if (typeof interrupted === "string")
-    return stoppedEarly(`it was ${interrupted}`, {
+    return stoppedEarly({
       headline: phrase("run-interrupted", { text: interrupted }),
       because: [phrase("report-covers-part")],
     });
@@ -54,11 +51,7 @@ export function detectUnfinished(stored: StoredRun, run: Run, crash: TestCrash |
     because: [phrase("test-crash-reason", { text: sentence.replace(/\.$/, "") })],
     details: details.map((text) => phrase("detail-error-message", { text })),
   };
-  return {
-    crashed: true,
-    why: "the test crashed",
-    findings: [plainFinding("test-crashed", "error", content)],
-  };
+  return { crashed: true, findings: [plainFinding("test-crashed", "error", content)] };
 }
 
 /**
@@ -86,8 +79,8 @@ export function explainMissingResults(): Finding {
   return plainFinding("interrupted", "warning", { headline: phrase("run-incomplete"), because });
 }
 
-export function stoppedEarly(why: string, content: PlainContent): Unfinished {
-  return { crashed: false, why, findings: [plainFinding("interrupted", "warning", content)] };
+export function stoppedEarly(content: PlainContent): Unfinished {
+  return { crashed: false, findings: [plainFinding("interrupted", "warning", content)] };
 }
 
 /** @param isCauseKnown - whether other findings say why a node's reply is missing */
@@ -96,26 +89,10 @@ export function createCrash(crash: TestCrash, stored: StoredRun, run: Run, isCau
   const findings = lazily(() => explainMaelstromCrash(crash, evidence, isCauseKnown));
   return {
     crashed: true,
-    why: summarizeCrash(crash),
     get findings() {
       return findings();
     },
   };
-}
-
-const MAX_SUMMARY_CHARS = 60;
-
-function summarizeCrash(crash: TestCrash): string {
-  switch (crash.kind) {
-    case "node-exited":
-      return `${crash.node} exited with status ${crash.status}`;
-    case "init-failed":
-      return `${crash.node} did not reply to init`;
-    case "not-started":
-      return "the program could not be started";
-    case "other":
-      return summarizeException(crash.reason).slice(0, MAX_SUMMARY_CHARS);
-  }
 }
 
 export function describeCrash(crash: TestCrash): string {

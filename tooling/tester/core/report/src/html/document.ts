@@ -4,6 +4,8 @@ import { assets, fontFaces } from "./assets.ts";
 
 export interface DocumentOptions {
   readonly title: string;
+  /** Further elements of the head, as HTML. */
+  readonly metadata?: string;
   /** HTML, in which the caller has escaped all text. */
   readonly body: string;
   readonly script: string;
@@ -14,7 +16,7 @@ export interface DocumentOptions {
 }
 
 export function renderDocument(options: DocumentOptions): string {
-  const { title, body, script, insertedScripts = [], allowsFetch } = options;
+  const { title, metadata = "", body, script, insertedScripts = [], allowsFetch } = options;
   const policy = [
     "default-src 'none'",
     `script-src ${[script, ...insertedScripts].map(hashScript).join(" ")}`,
@@ -24,7 +26,7 @@ export function renderDocument(options: DocumentOptions): string {
   if (allowsFetch) policy.push("connect-src 'self'");
   return [
     '<!doctype html><html lang="en"><head><meta charset="utf-8">',
-    `<title>${escapeHtml(title)}</title>`,
+    `<title>${escapeHtml(title)}</title>${metadata}`,
     `<meta http-equiv="Content-Security-Policy" content="${policy.join("; ")}">`,
     '<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">',
     `<style>${fontFaces}${assets.style}</style></head>`,

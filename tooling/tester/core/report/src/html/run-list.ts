@@ -1,17 +1,28 @@
 /** Renders the index page of `glomers serve`: a table of the runs in a store, with links to their pages. */
+import { describeInOneLine, type RunSummary } from "../summary/run-summary.ts";
 import { assets } from "./assets.ts";
 import { escapeHtml, renderDocument } from "./document.ts";
 
-export interface RunSummary {
+export interface ListedRun {
   /** The run's folder, relative to the store: `broadcast/20261218T174613.357Z`. */
   readonly name: string;
-  readonly state: "valid" | "invalid" | "unknown" | "running";
-  readonly text: string;
+  /** An `unchecked` run is checked once its row is on screen. */
+  readonly status:
+    | RunSummary
+    | { readonly outcome: "running" | "unchecked" | "unreadable"; readonly headline: string };
 }
 
-const STATE_CLASSES = { valid: "good", invalid: "bad", unknown: "bad", running: "" };
+const OUTCOME_CLASSES = {
+  valid: "good",
+  invalid: "bad",
+  unknown: "bad",
+  failed: "bad",
+  unreadable: "bad",
+  running: "",
+  unchecked: "unchecked",
+};
 
-export function renderRunList(store: string, runs: readonly RunSummary[]): string {
+export function renderRunList(store: string, runs: readonly ListedRun[]): string {
   const title = `Runs in ${store}`;
   const head = "<thead><tr><th>run</th><th>verdict</th><th></th></tr></thead>";
   const table = `<table class="runs">${head}<tbody>${renderRunRows(runs)}</tbody></table>`;
@@ -24,16 +35,19 @@ export function renderRunList(store: string, runs: readonly RunSummary[]): strin
 }
 
 /** Renders only the table's rows, which an open page fetches to refresh itself. */
-export function renderRunRows(runs: readonly RunSummary[]): string {
+export function renderRunRows(runs: readonly ListedRun[]): string {
   if (runs.length === 0) return '<tr><td colspan="3">No runs yet. Start one with glomers test.</td></tr>';
   return runs.map(renderRow).join("\n");
 }
 
-function renderRow({ name, state, text }: RunSummary): string {
+function renderRow({ name, status }: ListedRun): string {
+  const { outcome } = status;
+  const part = "part" in status ? status.part : null;
+  const text = "part" in status ? describeInOneLine(status) : status.headline;
   const path = name.split("/").map(encodeURIComponent).join("/");
   const cells = [
     `<td><a href="/run/${path}/">${escapeHtml(name)}</a></td>`,
-    `<td class="${STATE_CLASSES[state]}">${state}</td>`,
+    `<td class="${part === null ? OUTCOME_CLASSES[outcome] : "bad"}">${escapeHtml(part ?? outcome)}</td>`,
     `<td>${escapeHtml(text)}</td>`,
   ];
   return `<tr>${cells.join("")}</tr>`;

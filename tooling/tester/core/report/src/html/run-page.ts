@@ -7,6 +7,7 @@
 import { gzipSync } from "node:zlib";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import type { PageData } from "../page-data.ts";
+import type { RunSummary } from "../summary/run-summary.ts";
 import { assets } from "./assets.ts";
 import { escapeHtml, renderDocument } from "./document.ts";
 
@@ -16,11 +17,8 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
   // needs neither.
   const furtherCases = data.findings.map(({ story }) => story.others);
   const firstScreen = { ...data, logs: [], findings: data.findings.map(omitFurtherCases) };
-  const { part } = data;
-  const finding = data.shrunk?.data.findings[0] ?? data.findings[0];
-  const lead = part?.leadsWithFinding === false ? undefined : finding;
-  const { headline, because } = lead?.story ?? data.success;
-  const title = part === undefined ? headline : `${part.label}: ${headline}`;
+  const { part, headline, because } = data.summary;
+  const title = part === null ? headline : `${part}: ${headline}`;
   const elements = [
     // The script replaces this. Until then, it serves text search and readers without JavaScript.
     `<main id="page"><h1>${escapeHtml(title)}</h1><p>${escapeHtml(because)}</p></main>`,
@@ -32,11 +30,23 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
   if (gzippedTrace !== null) elements.push(renderCompressedElement("trace", gzippedTrace));
   return renderDocument({
     title,
+    metadata: renderSummaryElement(data.summary),
     body: elements.join("\n"),
     script: assets.bootstrapScript,
     insertedScripts: [assets.pageScript],
     allowsFetch: false,
   });
+}
+
+/** The summary is near the start of the file, so that the list of runs need not read whole pages. */
+function renderSummaryElement(summary: RunSummary): string {
+  return `<meta name="summary" content="${Buffer.from(JSON.stringify(summary)).toString("base64")}">`;
+}
+
+/** Returns null for a page of an earlier release. `html` may be just the start of the page. */
+export function readSummary(html: string): RunSummary | null {
+  const encoded = /<meta name="summary" content="([^"]*)">/.exec(html)?.[1];
+  return encoded === undefined ? null : JSON.parse(Buffer.from(encoded, "base64").toString());
 }
 
 function omitFurtherCases(finding: Finding): Finding {

@@ -65,6 +65,7 @@ interface Props {
 
 export function Page(props: Props): JSX.Element {
   const { data, trace, selection, onSelect, missedLimit = null, isBrief = false, onStepHover } = props;
+  const { summary } = data;
   const run = trace?.run ?? null;
   const analysis = useAnalysis(data, trace);
   const { ways, coverage, samples, cases } = analysis;
@@ -100,7 +101,7 @@ export function Page(props: Props): JSX.Element {
     onSelect(toMissingValue(missing, finding));
   };
 
-  const { headline, because } = unexplained ?? shownCase ?? missedLimit ?? data.success;
+  const { headline, because } = unexplained ?? shownCase ?? missedLimit ?? data.summary;
   // A shrunk run has other values, so it cannot stand for a value that the user selected.
   const opensWithShrunkRun = shownCase?.finding === 0 && shownCase.index === 0 && selection.value === null;
   // Without a case or a propagation diagram, the timeline is part of the first screen.
@@ -112,7 +113,8 @@ export function Page(props: Props): JSX.Element {
         {data.seed !== null && <span>seed {data.seed}</span>}
       </header>
       <section ref={firstScreen}>
-        <Verdict valid={data.valid} failureLabel={missedLimit?.label ?? data.part?.label ?? null} />
+        <Verdict outcome={summary.outcome} failureLabel={missedLimit?.label ?? summary.part} />
+        {summary.maelstrom?.note && <p class="because">{summary.maelstrom.note}</p>}
         {data.caveat !== undefined && <p class="because">{data.caveat}</p>}
         {data.shrunk !== undefined && opensWithShrunkRun ? (
           <ErrorBoundary name="The shrunk run">
@@ -242,7 +244,7 @@ function deriveView(data: PageData, run: Run | null, analysis: Analysis, selecti
     column !== undefined && isMissingSomewhere(column) && !hasCase ? describeUnexplained(column) : null;
   // A valid run shows the success message, unless the user has opened a warning or a missing value.
   const isWarningOpen = selection.finding !== null || unexplained !== null;
-  const showsSuccess = data.valid === true && data.part?.leadsWithFinding !== true && !isWarningOpen;
+  const showsSuccess = !data.summary.leadsWithFinding && !isWarningOpen;
   const selectedCase = selectCase(analysis.cases, selection);
   const shownCase = showsSuccess || unexplained !== null ? null : (selectedCase ?? null);
   // The propagation diagram is the best explanation of a missed limit, so show it for that finding too.
@@ -268,14 +270,14 @@ function pickDefaultSample(samples: readonly SampleValue[], run: Run | null): st
   return samples.find(({ name }) => name === wanted)?.value.toString() ?? null;
 }
 
-const VERDICT_LABELS = { true: "Valid", false: "Failed", unknown: "Unknown" };
+const OUTCOME_LABELS = { valid: "Valid", invalid: "Failed", failed: "Failed", unknown: "Unknown" };
 
 function Verdict({
-  valid,
+  outcome,
   failureLabel,
-}: Pick<PageData, "valid"> & { readonly failureLabel: string | null }) {
+}: Pick<PageData["summary"], "outcome"> & { readonly failureLabel: string | null }) {
   if (failureLabel !== null) return <p class="verdict bad">{failureLabel}</p>;
-  return <p class={`verdict ${valid === true ? "good" : "bad"}`}>{VERDICT_LABELS[`${valid}`]}</p>;
+  return <p class={`verdict ${outcome === "valid" ? "good" : "bad"}`}>{OUTCOME_LABELS[outcome]}</p>;
 }
 
 interface PropagationViewProps extends Pick<Props, "data" | "onSelect"> {

@@ -9,9 +9,13 @@ import {
   toLoggedError,
 } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
-import type { RunCode, SourceLocation, TraceEvent } from "@gossip-glomers/trace";
+import { type RunCode, runOfEvents, type SourceLocation, type TraceEvent } from "@gossip-glomers/trace";
 import { withRecording } from "../code/cite-lines.ts";
 import { formatSource, truncate } from "../format.ts";
+import { listFindings } from "../summary/run-summary.ts";
+import { renderCode, renderSetupCode } from "../terminal/code.ts";
+import type { ShrunkRun } from "../terminal/screen.ts";
+import { createStyle } from "../terminal/style.ts";
 import type { ResolveLocation, ResultFinding } from "./result.ts";
 
 const MAX_FINDINGS = 5;
@@ -21,23 +25,38 @@ const MAX_TEXT_LENGTH = 500;
 /** Matches a location in compiler output: `./main.go:12:3: undefined: x`. */
 const FILE_AND_LINE = /(?<![^\s"'(])([^\s"'():]+):(\d+)/;
 
+const LISTING_STYLE = { ...createStyle(false), omitsLegends: true };
+
+/** @param shrunk - see `summarizeRun` */
 export function listRunFindings(
   outcome: RunOutcome,
   resolve: ResolveLocation,
   code: RunCode | null = null,
+  shrunk: ShrunkRun | null = null,
 ): readonly ResultFinding[] {
   if (outcome.kind === "crashed") {
-    return [describeCrash(outcome.reason, outcome.events, resolve)];
+    const listing = code === null ? [] : renderSetupCode(code, runOfEvents(outcome.events), LISTING_STYLE);
+    return [addListing(describeCrash(outcome.reason, outcome.events, resolve), listing)];
   }
-  const { findings, interrupted, run } = outcome.judged;
-  const reduced = withRecording(findings, code, run)
-    .slice(0, MAX_FINDINGS)
-    .map((finding) => reduceFinding(finding, resolve));
+  const original = { judged: outcome.judged, code };
   // Fixing the first finding often fixes the others, so only it keeps its steps.
-  const brief = reduced.map((finding, index) => (index === 0 ? finding : { ...finding, steps: [] }));
-  return interrupted === null
-    ? brief
-    : [describeMessage("interrupted", `The run was ${interrupted}.`), ...brief];
+  const others = reduceFindings(original, resolve)
+    .slice(1)
+    .map((finding) => ({ ...finding, steps: [] }));
+  const shown = shrunk ?? original;
+  const [first] = reduceFindings(shown, resolve);
+  if (first === undefined) return [];
+  const listing = renderCode(listFindings(shown.judged)[0], shown.code, shown.judged.run, LISTING_STYLE);
+  return [addListing(first, shown.code === null ? [] : listing), ...others];
+}
+
+function reduceFindings({ judged, code }: ShrunkRun, resolve: ResolveLocation): readonly ResultFinding[] {
+  const findings = withRecording(listFindings(judged), code, judged.run);
+  return findings.slice(0, MAX_FINDINGS).map((finding) => reduceFinding(finding, resolve));
+}
+
+function addListing(finding: ResultFinding, paragraphs: readonly string[]): ResultFinding {
+  return { ...finding, quotes: [...finding.quotes, ...paragraphs.flatMap((text) => text.split("\n"))] };
 }
 
 /**

@@ -12,7 +12,6 @@ import {
 import { latencies, quantiles } from "@gossip-glomers/checkers";
 import { expandToWholeRun, preferWholeRun } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
-import type { StoredPart } from "@gossip-glomers/engine/stored";
 import {
   type DatumRecord,
   findPartitions,
@@ -29,33 +28,34 @@ import { withRecording } from "../code/cite-lines.ts";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND } from "../format.ts";
 import type { Metric, Metrics, NodeLog, PageData, ShrunkPage } from "../page-data.ts";
 import {
+  countDeclaredErrors,
   countLostValues,
   countOperations,
   describeSettings,
   describeShrunkRun,
-  describeSuccess,
   REPLAY_NOTES,
-} from "./run-summary.ts";
-
-/** Without a finding, such a run must still not claim a guarantee. */
-const NOT_VALID_HEADLINES = {
-  false: { headline: "The run is invalid.", because: "" },
-  unknown: { headline: "The run has no verdict.", because: "" },
-};
+} from "./describe-run.ts";
+import { listFindings, summarizeRun } from "./run-summary.ts";
 
 const DEBUG_NOTE =
   "This runs a single node, sends it the same messages again, and stops before the messages that led to the failure.";
 
-/** @param debugCommand - the command that runs the faulty node under a debugger */
-export function buildPageData(judged: JudgedRun, debugCommand: string | null = null): PageData {
-  const { header, run, valid, results, findings, again } = judged;
+/**
+ * @param debugCommand - the command that runs the faulty node under a debugger
+ * @param shrunk - see `summarizeRun`
+ */
+export function buildPageData(
+  judged: JudgedRun,
+  debugCommand: string | null = null,
+  shrunk: JudgedRun | null = null,
+): PageData {
+  const { header, run, valid, again } = judged;
   const { workload, nodes, clock, seed } = header;
   const partitions = findPartitions(run, nodes).map((partition) => ({
     from: partition.from,
     to: partition.to,
     ...summarizePartition(partition.grudge, nodes),
   }));
-  const shape = { workload, nodeCount: nodes.length, partitionCount: partitions.length };
   return {
     workload,
     nodes,
@@ -63,10 +63,10 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     // Only Maelstrom's runs lack a replay command. Hide their seed, because it is just a placeholder.
     seed: again === null ? null : seed,
     valid,
-    success: valid === true ? describeSuccess(shape, results) : NOT_VALID_HEADLINES[`${valid}`],
+    summary: summarizeRun(judged, shrunk),
     ...(run.isUntimed && { isUntimed: true }),
     // Copy each finding to evaluate its getters, so that it can be posted to another thread.
-    findings: preferWholeRun(run, findings, "screen").map((finding) => ({ ...finding })),
+    findings: preferWholeRun(run, listFindings(judged), "screen").map((finding) => ({ ...finding })),
     partitions,
     kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
     metrics: buildMetrics(judged),
@@ -74,23 +74,6 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     replay: again === null ? null : { command: again, note: REPLAY_NOTES[clock] },
     debug: debugCommand === null ? null : { command: debugCommand, note: DEBUG_NOTE },
   };
-}
-
-/**
- * Labels the page with the part that failed or was not judged. Adds the reason, unless the run's findings
- * already explain it.
- */
-export function leadWithPart(page: PageData, part: StoredPart | null): PageData {
-  if (part === null) return page;
-  const { challenge, outcome, finding, shortfalls, screenShortfalls = shortfalls } = part;
-  const label = `Challenge ${challenge} ${outcome === "failed" ? "failed" : "was not judged"}`;
-  if (finding !== null) {
-    const others = page.findings.filter(({ kind }) => kind !== finding.kind);
-    return { ...page, part: { label, leadsWithFinding: true }, findings: [finding, ...others] };
-  }
-  if (page.valid !== true) return { ...page, part: { label, leadsWithFinding: true } };
-  const success = { headline: `${screenShortfalls.join("; ")}.`, because: page.success.headline };
-  return { ...page, part: { label, leadsWithFinding: false }, success };
 }
 
 /** Builds the page data for a shrunk run, keeping only the first case of the first finding. */
@@ -166,7 +149,9 @@ function buildMetrics(judged: JudgedRun): Metrics {
   }
   const hasLimits = rows.some(({ limit }) => limit !== undefined);
   const { ok, total } = countOperations(results);
-  rows.push({ label: "Successful operations", text: `${groupDigits(ok)} of ${groupDigits(total)}` });
+  const declaredCount = countDeclaredErrors(results);
+  const label = declaredCount === 0 ? "Successful operations" : "Successful operations, with declared errors";
+  rows.push({ label, text: `${groupDigits(ok + declaredCount)} of ${groupDigits(total)}` });
   if (!run.isUntimed) rows.push(...buildLatencyMetrics(run));
   return { challenge: hasLimits && part !== null ? part.id : null, rows };
 }

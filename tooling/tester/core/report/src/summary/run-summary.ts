@@ -1,199 +1,142 @@
-/** One-sentence summaries of a run: its settings, its operations, and what a valid run achieved. */
+/**
+ * Decides what every screen says first about a run: its outcome, and the reason for it. The terminal, a store's
+ * table, JSON, JUnit, the list of runs, the HTML report and the playground only render this.
+ */
 
-import { lookupNumber, type Path } from "@gossip-glomers/challenges";
-import type { JudgedRun, TestOptions } from "@gossip-glomers/engine/data";
-import type { DatumRecord, Operation, TraceHeader } from "@gossip-glomers/trace";
-import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, pluralize } from "../format.ts";
-import type { Headline } from "../page-data.ts";
+import type { Validity } from "@gossip-glomers/checkers";
+import { type Finding, getTraits, phrase, plainFinding, render } from "@gossip-glomers/diagnostics";
+import { type JudgedRun, toStatus } from "@gossip-glomers/engine/data";
+import { describePass } from "./describe-pass.ts";
 
-/** How exactly a seed replays a run, by the run's clock. */
-export const REPLAY_NOTES = {
-  virtual: "The same seed gives the same run, byte for byte.",
-  wall: "The same seed repeats operations and faults, but timing may lead to another failure.",
+/** A heading, and a sentence or two below it. */
+export type Headline = { readonly headline: string; readonly because: string };
+
+/** Plain data. `glomers check --json` prints it, and the HTML report stores it for the list of runs. */
+export type RunSummary = Headline & {
+  /** The run's verdict, or `failed` if it broke a requirement or limit of its challenge. */
+  readonly outcome: "valid" | "invalid" | "unknown" | "failed";
+  /** For example "Challenge 3c failed". Null unless a part did not pass because of this run. */
+  readonly part: string | null;
+  /** Whether the headline is that of the first finding in `listFindings`. */
+  readonly leadsWithFinding: boolean;
+  /** Null unless Maelstrom made the run and stored its history. An earlier crash is the headline or its cause. */
+  readonly maelstrom: MaelstromsVerdict | null;
 };
 
-const FAULT_LABELS: { readonly [fault in TestOptions["nemesis" | "faults"][number]]: string } = {
-  partition: "partitions",
-  pause: "pauses",
-  kill: "kills",
-  "one-way": "one-way partitions",
-  "power-loss": "power losses",
-  clock: "skewed clocks",
-  straggle: "stragglers",
+type MaelstromsVerdict = {
+  /** Null if Maelstrom stored no results. */
+  readonly valid: Validity | null;
+  /** Says that Maelstrom's analysis failed, or that its verdict differs from ours. Otherwise empty. */
+  readonly note: string;
 };
 
-/** Allows lookup by any string, because a run stored by another version may name an unknown fault. */
-const LABEL_BY_NAME: ReadonlyMap<string, string> = new Map(Object.entries(FAULT_LABELS));
-
-/** `broadcast on 5 nodes, 10 s at 10 operations/s, latency 20 ms, with partitions` */
-export function describeSettings({ workload, nodes, options }: TraceHeader): string {
-  const { "time-limit": seconds, rate, latency, loss } = options;
-  // A bare history names no nodes.
-  const parts = [nodes.length === 0 ? workload : `${workload} on ${pluralize(nodes.length, "node")}`];
-  if (seconds !== undefined) {
-    parts.push(rate === undefined ? `${seconds} s` : `${seconds} s at ${rate} operations/s`);
-  }
-  if (typeof latency === "number" && latency > 0) parts.push(`latency ${latency} ms`);
-  if (typeof loss === "number" && loss > 0) parts.push(`${loss * 100} % message loss`);
-  const faults = [...readNames(options.nemesis), ...readNames(options.faults)];
-  if (faults.length > 0)
-    parts.push(`with ${faults.map((name) => LABEL_BY_NAME.get(name) ?? name).join(", ")}`);
-  return parts.join(", ");
-}
-
-function readNames(option: unknown): readonly string[] {
-  return Array.isArray(option) ? option.map(String) : [];
-}
-
-export interface OperationCounts {
-  readonly total: number;
-  readonly ok: number;
-  readonly fail: number;
-  readonly info: number;
-  /** The kafka workload crashes clients on purpose. Maelstrom counts these as operations; we do not. */
-  readonly clientCrashes: number;
-}
-
-export function countOperations(results: DatumRecord): OperationCounts {
-  const readCount = (...path: string[]): number => lookupNumber(results, ["stats", ...path]) ?? 0;
-  const clientCrashes = readCount("by-f", "crash", "info-count");
+/**
+ * Does not evaluate the findings of a valid run, because explaining takes longer than judging.
+ *
+ * @param shrunk - a smaller run with the same failure. Its explanation is clearer, so it replaces the run's.
+ */
+export function summarizeRun(judged: JudgedRun, shrunk: JudgedRun | null = null): RunSummary {
+  const { valid, part = null } = judged;
+  const outcome = part?.finding ? "failed" : toStatus(valid);
+  const [first] = outcome === "valid" ? [] : listFindings(judged);
+  const reason = first?.severity === "error" ? first : undefined;
+  // Only a run's own first finding is shrunk.
+  const isShrunk = shrunk !== null && reason !== undefined && reason === judged.findings[0];
+  const shrunkReason = isShrunk ? shrunk.findings[0] : undefined;
+  const { headline, because } = (shrunkReason ?? reason)?.story ?? describeWithoutFinding(judged);
   return {
-    total: readCount("count") - clientCrashes,
-    ok: readCount("ok-count"),
-    fail: readCount("fail-count"),
-    info: readCount("info-count") - clientCrashes,
-    clientCrashes,
+    outcome,
+    part: part && `Challenge ${part.challenge} ${part.outcome === "failed" ? "failed" : "was not judged"}`,
+    headline,
+    because,
+    leadsWithFinding: reason !== undefined,
+    maelstrom: describeMaelstromsVerdict(judged),
   };
 }
 
-/** Counts the values of a broadcast or set that the final reads lack. */
-export function countLostValues(results: DatumRecord): number {
-  return lookupNumber(results, ["workload", "lost-count"]) ?? 0;
-}
-
 /**
- * Counts the operations that failed with a declared error. The model verified these errors, so they do not
- * reduce availability.
+ * Returns the text for a row of a table. Where there is no verdict, the headline may only say so, and its cause
+ * follows.
  */
-export function countDeclaredErrors(results: DatumRecord): number {
-  const { total, ok } = countOperations(results);
-  const availableFraction = lookupNumber(results, ["availability", "ok-fraction"]) ?? 0;
-  return Math.max(0, Math.round(availableFraction * total) - ok);
+export function describeInOneLine({ outcome, headline, because, maelstrom }: RunSummary): string {
+  const sentences = [headline, outcome === "unknown" ? because : "", maelstrom?.note ?? ""];
+  return sentences
+    .filter((text) => text !== "")
+    .join(" ")
+    .replaceAll("\n", " ");
 }
 
-/**
- * `all 50 operations succeeded`
- *
- * @param history - may have operations that never completed, which the results do not count
- */
-export function describeOperations(results: DatumRecord, history: readonly Operation[] = []): string {
-  const { total: completed, ok } = countOperations(results);
-  const total = Math.max(completed, countInvocations(history, completed));
-  if (total === 0) return "no operation of this workload was found";
-  // Avoid the word "succeeded" in two cases. In an invalid run, some `ok` replies were wrong. In a run with
-  // declared errors, some error replies were correct.
-  const isMisleading = (results["valid?"] === false && ok > 0) || countDeclaredErrors(results) > 0;
-  const verb = isMisleading ? "returned ok" : "succeeded";
-  if (total === 1 && ok === 1) return `the only operation ${verb}`;
-  const share = ok === total ? "all" : `${ok} of`;
-  return `${share} ${pluralize(total, "operation")} ${verb}`;
+/** Lists the findings with the reason for the outcome first. That reason is always an error. */
+export function listFindings(judged: JudgedRun): readonly Finding[] {
+  const { findings } = judged;
+  const reason = findReason(judged);
+  if (reason === undefined || (reason === findings[0] && reason.severity === "error")) return findings;
+  const isReplaced = (finding: Finding): boolean =>
+    findings.includes(reason) ? finding === reason : finding.kind === reason.kind;
+  return [{ ...reason, severity: "error" }, ...findings.filter((finding) => !isReplaced(finding))];
 }
 
-/** Counts the history's operations, except for completed ones that the results omit, as in the final phase. */
-function countInvocations(history: readonly Operation[], countedCompletions: number): number {
-  let invocations = 0;
-  let completions = 0;
-  for (const op of history) {
-    if (op.process === "nemesis" || op.f === "crash") continue;
-    if (op.type === "invoke") invocations++;
-    else completions++;
+/** The checkers and the engine report these as warnings, because they prove no mistake of the nodes. */
+const KINDS_WITHOUT_VERDICT: ReadonlySet<Finding["kind"]> = new Set([
+  "cycle-search-timeout",
+  "empty-transaction-graph",
+  "huge-offset",
+  "incomparable-ids",
+  "initial-value",
+  "interrupted",
+  "negative-offset",
+  "never-ok",
+  "only-empty-polls",
+  "unchecked-model",
+  "undecided",
+  "unfired-fault",
+  "unseen",
+] as const);
+
+function findReason({ valid, findings, interrupted = null, part }: JudgedRun): Finding | undefined {
+  if (part?.finding) return part.finding;
+  if (valid === true) return undefined;
+  const [first] = findings;
+  if (interrupted !== null) {
+    // Findings may be artifacts of the interruption, unless a part failed for them or a flood ended the run.
+    if (first !== undefined && (part?.outcome === "failed" || hasLeadingFlood(findings))) return first;
+    const headline = phrase("run-interrupted", { text: interrupted });
+    return plainFinding("interrupted", "error", { headline, because: [phrase("report-covers-part")] });
   }
-  return invocations - Math.max(0, completions - countedCompletions);
+  if (first?.severity === "error") return first;
+  if (valid === false) return undefined;
+  // A run that did not finish may also lack reads or faults, but only as a consequence.
+  return (
+    findings.find(({ kind }) => kind === "interrupted") ??
+    findings.find(
+      (finding) => KINDS_WITHOUT_VERDICT.has(finding.kind) || getTraits(finding).absence === "read",
+    )
+  );
 }
 
-interface RunShape {
-  readonly workload: string;
-  /** 0 for a bare history, which names no nodes. */
-  readonly nodeCount: number;
-  readonly partitionCount: number;
+/** Whether a message flood is the first finding, apart from uncaught errors. */
+export function hasLeadingFlood(findings: readonly Finding[]): boolean {
+  return findings.find(({ kind }) => kind !== "uncaught-error")?.kind === "flood";
 }
 
-/** Summarizes a valid run: which guarantee held, and at what cost in messages. */
-export function describeSuccess(shape: RunShape, results: DatumRecord): Headline {
-  const { headline, because } = describeGuarantee(shape, results);
-  const { info } = countOperations(results);
-  if (info === 0) return { headline, because };
-  return { headline, because: `${because} ${pluralize(info, "operation")} had an unknown outcome.` };
+function describeWithoutFinding(judged: JudgedRun): Headline {
+  const { valid, part } = judged;
+  if (valid !== true) return { headline: `The run ${valid ? "has no verdict" : "is invalid"}.`, because: "" };
+  const pass = describePass(judged);
+  if (!part) return pass;
+  return { headline: `${(part.screenShortfalls ?? part.shortfalls).join("; ")}.`, because: pass.headline };
 }
 
-function describeGuarantee(shape: RunShape, results: DatumRecord): Headline {
-  const { workload, nodeCount, partitionCount } = shape;
-  const readNumber = (...path: Path): number => lookupNumber(results, path) ?? 0;
-  const partitions = describePartitions(partitionCount);
-  const cost = describeMessageCost(nodeCount, results);
-  const operations = `${groupDigits(readNumber("stats", "ok-count"))} operations`;
-  const allNodes = nodeCount === 0 ? "all nodes" : `all ${nodeCount} nodes`;
-  switch (workload) {
-    case "broadcast":
-    case "g-set":
-      return {
-        headline: `Every value reached ${nodeCount === 1 ? "the node" : allNodes}${partitions}.`,
-        because: `${groupDigits(readNumber("workload", "stable-count"))} values${cost}.`,
-      };
-    case "echo":
-      return { headline: "Every echo came back as it was sent.", because: `${operations}${cost}.` };
-    case "unique-ids": {
-      const ids = groupDigits(readNumber("workload", "acknowledged-count"));
-      return {
-        headline: `All ${ids} IDs are unique${partitions}.`,
-        because: `They came from ${pluralize(nodeCount, "node")}${cost}.`,
-      };
-    }
-    case "g-counter":
-    case "pn-counter":
-      return {
-        headline: `No add was lost${partitions}.`,
-        because: `In the end ${allNodes} had the same total${cost}.`,
-      };
-    case "kafka": {
-      // A history without times has no lag.
-      const lag = lookupNumber(results, ["workload", "worst-realtime-lag", "lag"]);
-      const maximum = lag === undefined ? "" : ` The maximum poll lag was ${formatMs(lag * MS_PER_SECOND)}.`;
-      return {
-        headline: `No log lost a message${partitions}.`,
-        because: `${operations}${cost}.${maximum}`,
-      };
-    }
-    case "lin-kv":
-      return {
-        headline: `Every read saw the last write${partitions}.`,
-        because: `${operations} are linearizable${cost}.`,
-      };
-    default:
-      return {
-        headline: `No transaction violated the consistency model${partitions}.`,
-        because: `${operations}${cost}.`,
-      };
-  }
-}
-
-/** A clause to append to a sentence, or nothing. */
-function describePartitions(count: number): string {
-  if (count === 0) return "";
-  return count === 1 ? ", despite a partition" : `, despite ${count} partitions`;
-}
-
-/** A clause to append to a sentence. Empty for a bare history (no messages) and a single node (no peers). */
-function describeMessageCost(nodeCount: number, results: DatumRecord): string {
-  const messagesPerOp = lookupNumber(results, ["net", "servers", "msgs-per-op"]);
-  if (messagesPerOp === undefined || nodeCount === 1) return "";
-  if (messagesPerOp === 0) return ", with no messages between nodes";
-  // Round first, because 1.001 is printed as 1.
-  const rounded = Number(formatSignificant(messagesPerOp, 3));
-  return `, at ${pluralize(rounded, "message")} between nodes per operation`;
-}
-
-/** Captions a shrunk run. Omits the operation count, which final-phase retries can inflate by a hundred. */
-export function describeShrunkRun({ header }: Pick<JudgedRun, "header">): string {
-  return `Shrunk run (a simpler reproduction) on ${pluralize(header.nodes.length, "node")}`;
+function describeMaelstromsVerdict({ valid: ours, maelstrom }: JudgedRun): MaelstromsVerdict | null {
+  if (maelstrom === undefined) return null;
+  const { valid, failedAnalysis } = maelstrom;
+  if (failedAnalysis.length > 0)
+    return {
+      valid,
+      note: `Maelstrom reached no verdict, so this one is ours alone. ${render(failedAnalysis)}`,
+    };
+  return {
+    valid,
+    note: valid === null || valid === ours ? "" : `Maelstrom's verdict was ${toStatus(valid)}.`,
+  };
 }

@@ -11,10 +11,15 @@ import {
   preferWholeRun,
   render,
 } from "@gossip-glomers/diagnostics";
-import type { CheckedRun, Difference, StoredPart } from "@gossip-glomers/engine/stored";
+import { type JudgedRun, readValidity, toStatus } from "@gossip-glomers/engine/data";
+import {
+  type CheckedRun,
+  type Difference,
+  type StoredPart,
+  toJudgedRun,
+} from "@gossip-glomers/engine/stored";
 import {
   type Datum,
-  type DatumRecord,
   type ExactJson,
   type ExactRecord,
   isExactList,
@@ -25,25 +30,25 @@ import {
 } from "@gossip-glomers/trace";
 import { withExecutedLines } from "../code/cite-lines.ts";
 import { pluralize, truncate } from "../format.ts";
+import { countLostValues, describeOperations } from "../summary/describe-run.ts";
 import { explainOverload } from "../summary/overload.ts";
-import { describeOperations } from "../summary/run-summary.ts";
+import { describeInOneLine, listFindings, type RunSummary, summarizeRun } from "../summary/run-summary.ts";
 import { renderPartVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
 import {
-  formatValidity,
-  leadsWithError,
+  formatOutcome,
   renderBeneathLead,
   renderEvidence,
-  renderLead,
   renderOverload,
+  renderTextBeneathLead,
   renderVerdict,
 } from "./findings.ts";
 import { renderInterference } from "./interference.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
 import { renderStderr } from "./stderr.ts";
-import { createStyle, type Palette } from "./style.ts";
+import { createStyle, type Palette, type Style } from "./style.ts";
 import { alignColumns, FIELD_LABEL_WIDTH, hangLines, joinParagraphs, renderField, wrapText } from "./text.ts";
 
 const MAX_DIFFERENCE_LENGTH = 80;
@@ -54,6 +59,8 @@ export interface NamedRun {
   /** The run's path, as the user would type it. */
   readonly name: string;
   readonly run: CheckedRun;
+  /** See `summarizeRun`. */
+  readonly shrunk?: JudgedRun | null;
 }
 
 export interface CheckReportOptions {
@@ -68,28 +75,28 @@ export interface CheckReportOptions {
 }
 
 /** Renders the verdict, the findings, and how our results compare with the stored ones. */
-export function renderCheck({ name, run: checked }: NamedRun, options: CheckReportOptions): string {
+export function renderCheck({ name, run: checked, shrunk }: NamedRun, options: CheckReportOptions): string {
   const style = createStyle(options.colours, options.columns);
   const { columns, palette } = style;
   const { valid, results, header, isBareHistory, part } = checked;
-  const violation = part?.finding ?? null;
-  const findings =
-    violation === null
-      ? preferWholeRun(checked.run, checked.findings, "full-report")
-      : [violation, ...checked.findings.filter(({ kind }) => kind !== violation.kind)];
+  const summary = summarizeRun(toJudgedRun(checked), shrunk);
+  const ordered = listCheckFindings(checked);
+  const findings = preferWholeRun(checked.run, ordered, "full-report");
   const latencies = checked.latencies();
-  const summary = `${checked.config.workload} in ${name}: ${describeOperations(results, checked.run.history)}`;
+  const description = `${checked.config.workload} in ${name}: ${describeOperations(results, checked.run.history)}`;
 
   // Without a header we do not know the run's settings, so it cannot be matched to a challenge.
   const isGraded = header !== null && !checked.isAborted && options.omitsGrade !== true;
   const measured = !isGraded ? null : { ...checked, header, machineLoad: checked.run.machineLoad };
-  const challenge = measured === null || violation !== null ? [] : renderPartVerdict(measured, palette).lines;
+  const challenge =
+    measured === null || summary.outcome === "failed" ? [] : renderPartVerdict(measured, palette).lines;
   const overload = measured === null ? [] : renderOverload(explainOverload(measured, latencies), style);
 
   const fields: string[] = [];
-  if (part !== null) fields.push(renderField("Part", describePart(part), columns));
-  if (violation !== null || leadsWithError(valid, findings))
-    fields.push(renderField("Run", `${summary}.`, columns));
+  if (part !== null)
+    fields.push(renderField("Part", `${summary.part}: ${describeShortfalls(part)}`, columns));
+  if (summary.leadsWithFinding) fields.push(renderField("Run", `${description}.`, columns));
+  else if (part === null) fields.push(renderField("Result", escapeControls(summary.headline), columns));
   fields.push(...renderStatistics(checked, latencies, columns));
   fields.push(...renderAnomalyNames(results, palette));
   const citesOperations = findings[0]?.story.steps.some(({ operation }) => operation !== undefined);
@@ -101,21 +108,24 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   const listing =
     checked.status === "crashed" && checked.run.operationEvents.size === 0
       ? renderSetupCode(code, checked.run, style)
-      : renderCode(violation ?? checked.findings[0], code, checked.run, style);
-  const verdict =
-    violation === null
-      ? renderVerdict(valid, summary, checked.findings, style)
-      : renderLead(palette.red("FAILED"), violation.story, [], style);
+      : renderCode(ordered[0], code, checked.run, style);
+  const verdict = renderVerdict(summary, description, ordered, style);
 
   const quotesStderr = checked.crash?.kind === "node-exited";
   const storedNotes = [...compareWithStored(checked, palette)];
   if (checked.failedAnalysis.length > 0) storedNotes.push(escapeControls(render(checked.failedAnalysis)));
   const storedLines = storedNotes.flatMap((note) => wrapText(note, columns - FIELD_LABEL_WIDTH));
 
-  const cause = renderInterference(violation ?? checked.findings[0], code, checked.run, style);
+  const cause = renderInterference(ordered[0], code, checked.run, style);
   const logged = [...listLoggedErrors(checked), ...listOptionWarnings(checked)];
   return joinParagraphs([
-    [...overload, verdict, ...cause, ...logged.map((sentence) => renderBeneathLead(sentence, style))],
+    [
+      ...overload,
+      verdict,
+      ...renderOriginalLead(summary, ordered[0], style),
+      ...cause,
+      ...logged.map((sentence) => renderBeneathLead(sentence, style)),
+    ],
     ...renderEvidence(withExecutedLines(findings, code, checked.run), style, checked.isTimed, listing).map(
       (paragraph) => [paragraph],
     ),
@@ -125,6 +135,24 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
     challenge.flatMap((line) => wrapText(line, columns)),
     isBareHistory ? [] : [hangLines("Stored", FIELD_LABEL_WIDTH, storedLines)],
   ]);
+}
+
+/** The summary may describe a shrunk run, but the evidence below it is from the original run. */
+function renderOriginalLead(
+  summary: RunSummary,
+  first: Finding | undefined,
+  style: Style,
+): readonly string[] {
+  if (first === undefined || !summary.leadsWithFinding) return [];
+  const { headline, because } = first.story;
+  if (headline === summary.headline && because === summary.because) return [];
+  const text = `That describes a shrunk run. In the original run, shown below: ${headline} ${because}`;
+  return [renderTextBeneathLead(text.trim(), style)];
+}
+
+/** Unlike the HTML report, `check` also lists the findings about how the run was checked. */
+function listCheckFindings(checked: CheckedRun): readonly Finding[] {
+  return listFindings({ ...toJudgedRun(checked), findings: checked.findings });
 }
 
 /** Without this, "operation 131" seems to contradict "63 operations" in the same report. */
@@ -147,13 +175,13 @@ function listOptionWarnings({ valid, config, nodeLogs, run }: CheckedRun): reado
   return config.isForeignRun ? describeOptionWarningsInLogs(nodeLogs) : describeOptionWarnings(run);
 }
 
-function describePart(part: StoredPart): string {
-  const { challenge, outcome, finding } = part;
-  const shortfalls = part.screenShortfalls ?? part.shortfalls;
-  const verdict = `Challenge ${challenge} ${outcome === "failed" ? "failed" : "was not judged"}: ${shortfalls.join("; ")}.`;
-  return escapeControls(
-    finding === null ? verdict : `${verdict} A challenge asks for more than a valid history.`,
-  );
+function describeShortfalls({ shortfalls, screenShortfalls = shortfalls, finding }: StoredPart): string {
+  const text = escapeControls(`${screenShortfalls.join("; ")}.`);
+  return finding === null ? text : `${text} A challenge asks for more than a valid history.`;
+}
+
+function formatValidity(valid: Validity, palette: Palette): string {
+  return formatOutcome(toStatus(valid), palette);
 }
 
 function compareWithStored(checked: CheckedRun, palette: Palette): readonly string[] {
@@ -180,7 +208,7 @@ function compareWithStored(checked: CheckedRun, palette: Palette): readonly stri
     const count = palette.red(`differs in ${pluralize(differences.length, "field")}`);
     return [`${verdict}: ${count}`, ...differences.map(describeDifference)];
   }
-  if (unfinished !== null) return [`${verdict}: no verdict to compare with, because ${unfinished.why}`];
+  if (unfinished !== null) return [`${verdict}: no verdict to compare with, because the run did not finish`];
   const expectedFields = expected.map(({ field }) => field);
   return [
     `The run was saved as ${verdict}. Checking it again gives ${describeAgreement(checked, storedValid, expectedFields)}`,
@@ -196,11 +224,14 @@ function describeAgreement(
   storedValid: Validity,
   expectedFields: readonly string[],
 ): string {
-  // Mention only the verdict, because this report's figures may differ from the stored ones. The comparison
-  // used the same rules as the stored run (Maelstrom's or ours), but this report may use the other set.
+  // The comparison used the same rules as the stored run (Maelstrom's or ours), but this report may use the
+  // other set, so its figures may differ from the stored ones.
   if (expectedFields.includes("valid?")) return "another verdict, for the reason above";
-  if (storedValid === checked.valid) return "the same verdict";
-  return `the same verdict ${nameOtherRules(checked)}`;
+  if (storedValid !== checked.valid) return `the same verdict ${nameOtherRules(checked)}`;
+  const ours = countLostValues(checked.results);
+  const stored = countLostValues(checked.stored ?? {});
+  if (ours === stored) return "the same verdict";
+  return `the same verdict, but counts ${pluralize(ours, "lost value")} instead of ${stored}`;
 }
 
 function nameOtherRules({ config }: CheckedRun): string {
@@ -223,11 +254,6 @@ function describeDifference({ field, ours, stored }: Difference): string {
   return escapeControls(`${field}: ours ${format(ours)}, stored ${format(stored)}`);
 }
 
-function readValidity(results: DatumRecord): Validity {
-  const valid = results["valid?"];
-  return typeof valid === "boolean" ? valid : "unknown";
-}
-
 /**
  * Whether our results equal the stored ones, or null if there is nothing to compare. For an unfinished run,
  * returns false if the stored results contradict the partial history, and otherwise null.
@@ -247,15 +273,18 @@ export interface CheckRow extends Pick<CheckedRun, "isBareHistory" | "valid"> {
   readonly isUnfinished: boolean;
 }
 
-export function buildCheckRow({ name, run: checked }: NamedRun, colours: boolean): CheckRow {
+export function buildCheckRow({ name, run: checked, shrunk }: NamedRun, colours: boolean): CheckRow {
   const { palette } = createStyle(colours);
   const { isBareHistory, valid, unfinished } = checked;
+  const differences = checked.comparison?.differences.slice(0, MAX_DIFFERENCES_PER_ROW) ?? [];
+  const summary = summarizeRun(toJudgedRun(checked), shrunk);
   const cells = [
     escapeControls(name),
     checked.config.workload,
-    formatOwnVerdict(checked, palette),
+    checked.config.definition === null ? EMPTY_CELL : formatOutcome(summary.outcome, palette),
     formatStoredVerdict(checked, palette),
     formatAgreement(checked, palette),
+    [escapeControls(describeInOneLine(summary)), ...differences.map(describeDifference)].join("  "),
   ];
   return {
     cells,
@@ -267,11 +296,6 @@ export function buildCheckRow({ name, run: checked }: NamedRun, colours: boolean
   };
 }
 
-function formatOwnVerdict({ config, valid, part }: CheckedRun, palette: Palette): string {
-  if (part?.finding) return palette.red("FAILED");
-  return config.definition === null ? EMPTY_CELL : formatValidity(valid, palette);
-}
-
 function formatStoredVerdict({ stored, crash }: CheckedRun, palette: Palette): string {
   if (stored !== null) return formatValidity(readValidity(stored), palette);
   return crash === null ? EMPTY_CELL : palette.red("CRASHED");
@@ -279,17 +303,16 @@ function formatStoredVerdict({ stored, crash }: CheckedRun, palette: Palette): s
 
 function formatAgreement(checked: CheckedRun, palette: Palette): string {
   const agrees = agreesWithStored(checked);
-  if (agrees === null && checked.unfinished !== null)
-    return `${EMPTY_CELL} ${escapeControls(checked.unfinished.why)}`;
   if (agrees === null) return EMPTY_CELL;
   const qualification = qualifyAgreement(checked);
   if (agrees) return qualification === null ? "yes" : palette.yellow(qualification);
-  const differences = checked.comparison?.differences.slice(0, MAX_DIFFERENCES_PER_ROW) ?? [];
-  return `${palette.red("NO")} ${differences.map(describeDifference).join("; ")}`;
+  return palette.red("NO");
 }
 
 export function renderCheckTable(rows: readonly CheckRow[], colours: boolean): string {
-  const header = ["run", "workload", "ours", "stored", "agrees"].map(createStyle(colours).palette.bold);
+  const header = ["run", "workload", "ours", "stored", "agrees", "headline"].map(
+    createStyle(colours).palette.bold,
+  );
   return `${alignColumns([header, ...rows.map(({ cells }) => cells)])}\n${summarizeRows(rows)}`;
 }
 
@@ -314,15 +337,20 @@ function summarizeRows(rows: readonly CheckRow[]): string {
 }
 
 /** Returns what `--json` prints for one run. Users depend on these fields. */
-export function checkToJson(checked: CheckedRun): ExactRecord {
+export function checkToJson(checked: CheckedRun, shrunk: JudgedRun | null = null): ExactRecord {
   const { verdicts, workload } = checked.results;
   const omitInventedTimes = (json: ExactJson): ExactJson => (checked.isTimed ? json : omitTimes(json));
+  const { leadsWithFinding: _, ...summary } = summarizeRun(toJudgedRun(checked), shrunk);
   return {
     valid: checked.valid,
+    summary,
     ...(verdicts === undefined ? {} : { verdicts: wireJson(verdicts) }),
     workload: omitInventedTimes(wireJson(workload ?? null)),
     measures: Object.fromEntries(collectRunMetrics(checked)),
-    findings: checked.findings.map(findingToJson).map(omitInventedTimes),
+    // `row` has the finding of a failed part.
+    findings: listCheckFindings({ ...checked, part: null })
+      .map(findingToJson)
+      .map(omitInventedTimes),
     agrees: agreesWithStored(checked),
     differences: (checked.comparison?.differences ?? []).map(({ field, ours, stored }) => ({
       field,
@@ -338,6 +366,7 @@ export function checkErrorToJson(error: string): ExactRecord {
   return {
     valid: "unknown",
     error,
+    summary: null,
     workload: null,
     measures: {},
     findings: [],

@@ -65,10 +65,11 @@ test("every text of a finding is escaped, and cannot start a line of its own", (
     { ...plain, story },
     { ...plain, story },
   ];
+  const summary = { outcome: "invalid", part: null, headline: text, because: text, maelstrom: null } as const;
   const style = createStyle(false);
   const report = [
-    renderVerdict(false, text, findings, style),
-    renderVerdict(false, text, [], style),
+    renderVerdict({ ...summary, leadsWithFinding: true }, text, findings, style),
+    renderVerdict({ ...summary, leadsWithFinding: false }, text, [], style),
     ...renderEvidence(findings, style),
   ].join("\n");
   expect(report).toContain(ESCAPED);

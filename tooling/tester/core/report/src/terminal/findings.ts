@@ -5,17 +5,9 @@
  * steps, because fixing the first often fixes them too.
  */
 
-import type { Validity } from "@gossip-glomers/checkers";
-import {
-  type Finding,
-  getTraits,
-  isAdvice,
-  type Phrase,
-  render,
-  type Story,
-} from "@gossip-glomers/diagnostics";
+import { type Finding, isAdvice, type Phrase, render, type Story } from "@gossip-glomers/diagnostics";
 import { joinWithAnd } from "../format.ts";
-import type { Headline } from "../page-data.ts";
+import type { Headline, RunSummary } from "../summary/run-summary.ts";
 import { escapeControls, quoteLine, quoteSentence } from "./escape.ts";
 import { renderSequenceDiagram } from "./sequence-diagram.ts";
 import { DEFAULT_COLUMNS, type Palette, type Style } from "./style.ts";
@@ -31,32 +23,24 @@ const MAX_CASE_LABEL_LENGTH = 20;
 const MAX_CASE_LABELS = 6;
 
 /**
- * Renders the first lines of a report: the verdict and its reason.
+ * Renders the first lines of a report: the outcome and its reason.
  *
- * @param summary - describes the whole run, without a full stop. An error's headline replaces it.
+ * @param description - describes the whole run, without a full stop. The reason replaces it.
+ * @param findings - in the order of `listFindings`
  */
 export function renderVerdict(
-  valid: Validity,
-  summary: string,
+  summary: RunSummary,
+  description: string,
   findings: readonly Finding[],
   style: Style,
 ): string {
-  const status = formatValidity(valid, style.palette);
+  const status = formatOutcome(summary.outcome, style.palette);
+  if (summary.leadsWithFinding) return renderLead(status, summary, findings, style);
   const [first] = findings;
-  if (first === undefined) return renderStatusLine(status, `${escapeControls(summary)}.`, style);
-  if (leadsWithError(valid, findings)) return renderLead(status, first.story, findings, style);
+  if (first === undefined) return renderStatusLine(status, `${escapeControls(description)}.`, style);
   const warnings = findings.length === 1 ? "a warning" : `${findings.length} warnings`;
-  // Short reports omit later warnings, but must still say why there is no verdict.
-  const reason = findings.find(
-    (finding) =>
-      getTraits(finding).absence === "read" ||
-      finding.kind === "unfired-fault" ||
-      finding.kind === "interrupted",
-  );
-  const hasLaterReason = valid === "unknown" && reason !== undefined && reason !== first;
   return [
-    renderStatusLine(status, `${escapeControls(summary)}, with ${warnings}.`, style),
-    ...(hasLaterReason ? [renderStatusLine("", quoteSentence(reason.story.headline), style)] : []),
+    renderStatusLine(status, `${escapeControls(description)}, with ${warnings}.`, style),
     renderWarning(first, style),
   ].join("\n");
 }
@@ -133,7 +117,7 @@ export function renderOtherSilentNodes(
   return [renderStatusLine("", quoteSentence(`The same happened at ${nodes}.`), style)];
 }
 
-export function renderWarning({ story }: Finding, style: Style): string {
+function renderWarning({ story }: Finding, style: Style): string {
   return renderStatusLine(style.palette.yellow("WARNING"), renderHeadline(story, style.palette), style);
 }
 
@@ -142,14 +126,10 @@ export function renderWarningLine({ story }: Finding, style: Style): string {
   return renderStatusLine(style.palette.yellow("WARNING"), quoteSentence(story.headline), style);
 }
 
-/** Whether the verdict shows an error's headline in place of the run's summary. */
-export function leadsWithError(valid: Validity, findings: readonly Finding[]): boolean {
-  return valid !== true && findings[0]?.severity === "error";
-}
+const OUTCOME_COLOURS = { valid: "green", invalid: "red", unknown: "yellow", failed: "red" } as const;
 
-export function formatValidity(valid: Validity, palette: Palette): string {
-  if (valid === "unknown") return palette.yellow("UNKNOWN");
-  return valid ? palette.green("VALID") : palette.red("INVALID");
+export function formatOutcome(outcome: RunSummary["outcome"], palette: Palette): string {
+  return palette[OUTCOME_COLOURS[outcome]](outcome.toUpperCase());
 }
 
 /** Renders the BUSY line that precedes the verdict, or no line if there was no overload. */

@@ -17,7 +17,7 @@ export type {
   ResultVerdict,
   TestResult,
 } from "../result/result.ts";
-export { describeShrunkRun } from "../summary/run-summary.ts";
+export { describeShrunkRun } from "../summary/describe-run.ts";
 export {
   type PartStatus,
   renderParts,

@@ -191,9 +191,7 @@ Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
       { ...run, valid: "unknown", interrupted: "interrupted by SIGTERM" },
       { store, colours: false },
     );
-    expect(text).toMatch(
-      /^UNKNOWN {2}echo on 1 node was interrupted by SIGTERM after 10.0 s, so there is no verdict\.$/m,
-    );
+    expect(text).toMatch(/^UNKNOWN {2}The run was interrupted by SIGTERM, so there is no verdict\.$/m);
     expect(text.split("\n").at(-1)).toBe("No verdict: the run did not finish.");
   });
 

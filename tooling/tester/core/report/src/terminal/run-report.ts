@@ -7,27 +7,25 @@
  */
 
 import { wasStartCrowded } from "@gossip-glomers/challenges";
-import { abridgeFindings, describeUnforwardedError, preferWholeRun } from "@gossip-glomers/diagnostics";
+import {
+  abridgeFindings,
+  describeUnforwardedError,
+  phrase,
+  preferWholeRun,
+} from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
-import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/trace";
+import { type RunCode, runOfEvents } from "@gossip-glomers/trace";
 import { withExecutedLines } from "../code/cite-lines.ts";
 import { formatSeconds, pluralize } from "../format.ts";
+import { describeOperations, REPLAY_NOTES } from "../summary/describe-run.ts";
 import { explainOverload, explainSlowStart } from "../summary/overload.ts";
-import { describeOperations, REPLAY_NOTES } from "../summary/run-summary.ts";
+import { hasLeadingFlood, listFindings, summarizeRun } from "../summary/run-summary.ts";
 import { renderPartVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
-import {
-  leadsWithError,
-  renderBeneathLead,
-  renderEvidence,
-  renderLead,
-  renderOverload,
-  renderVerdict,
-  renderWarning,
-} from "./findings.ts";
+import { renderBeneathLead, renderEvidence, renderLead, renderOverload, renderVerdict } from "./findings.ts";
 import { renderInterference } from "./interference.ts";
 import { renderScreen, renderScreenReminder, type ShrunkRun } from "./screen.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
@@ -65,7 +63,7 @@ export function renderRunReport(judged: RunResult, options: RunReportOptions): s
     judged.interrupted === null ? challenge.lines.flatMap((line) => wrapText(line, columns)) : [];
   // After a missed limit, "Everything looks good!" would be wrong. End with the reason for the miss instead.
   if (!challenge.missedLimit) ending.push(renderClosingLine(judged, palette));
-  const finding = hasBriefReport(judged) ? judged.findings[0] : undefined;
+  const finding = hasBriefReport(judged) ? listFindings(judged)[0] : undefined;
   const reminder = finding
     ? renderScreenReminder(judged, { finding, code: options.code ?? null }, style)
     : [];
@@ -87,7 +85,7 @@ function addEnding(
   const { rows = Number.POSITIVE_INFINITY } = options;
   const style = createStyle(options.colours, options.columns);
   const report = joinParagraphs([[body], ending]);
-  const story = hasBriefReport(judged) ? judged.findings[0]?.story : undefined;
+  const story = hasBriefReport(judged) ? listFindings(judged)[0]?.story : undefined;
   // The shell's prompt takes a row, too.
   if (story === undefined || countRows(report, style.columns) < rows) return report;
   const lead = renderLead(style.palette.red("✗"), story, [], style);
@@ -96,16 +94,8 @@ function addEnding(
 
 /** Whether the run failed with a finding that explains why. Other reports are already short. */
 export function hasBriefReport({ status, findings, interrupted }: RunResult): boolean {
-  const isCutShortByUser = interrupted !== null && findLeadingFlood(findings) === undefined;
+  const isCutShortByUser = interrupted !== null && !hasLeadingFlood(findings);
   return status !== "valid" && findings.length > 0 && !isCutShortByUser;
-}
-
-/**
- * Returns the message flood that cut the run short, if it is the first finding apart from uncaught errors.
- */
-function findLeadingFlood(findings: RunResult["findings"]): RunResult["findings"][number] | undefined {
-  const first = findings.find(({ kind }) => kind !== "uncaught-error");
-  return first?.kind === "flood" ? first : undefined;
 }
 
 interface BriefReportOptions extends RunReportOptions {
@@ -116,7 +106,7 @@ interface BriefReportOptions extends RunReportOptions {
 
 /** Like `renderRunReport`, but shows a failure on one screen. */
 export function renderBriefReport(judged: RunResult, options: BriefReportOptions): string {
-  const [finding] = judged.findings;
+  const [finding] = listFindings(judged);
   if (finding === undefined || !hasBriefReport(judged)) return renderRunReport(judged, options);
   const { colours, commandColumns, page = null, code = null, timeNote = null } = options;
   const style = createStyle(colours, options.columns);
@@ -144,14 +134,14 @@ export function renderBriefReport(judged: RunResult, options: BriefReportOptions
 /** Renders the report without its closing lines, for callers that add a verdict of their own. */
 export function renderRunDetails(judged: RunResult, options: RunReportOptions): string {
   const { store, colours, commandColumns, page = null, debugCommand = null, timeNote = null } = options;
-  const { results, header, run, again, findings, valid, interrupted } = judged;
+  const { results, header, run, again, valid, interrupted } = judged;
+  const findings = listFindings(judged);
   const style = createStyle(colours, options.columns);
   const { columns, palette } = style;
 
   const fields: string[] = [];
-  if (interrupted === null && leadsWithError(valid, findings)) {
-    fields.push(renderField("Run", `${summarizeRun(judged)}.`, columns));
-  }
+  if (summarizeRun(judged).leadsWithFinding)
+    fields.push(renderField("Run", `${describeRun(judged)}.`, columns));
   fields.push(...renderStatistics(judged, summarizeLatencies(run), columns));
   fields.push(...renderAnomalyNames(results, palette));
   if (judged.status !== "valid") fields.push(...renderDate(judged, columns));
@@ -200,20 +190,13 @@ export function renderRunVerdict(
   colours: boolean,
   columns: number = DEFAULT_COLUMNS,
 ): string {
-  const { valid, findings, interrupted, header, duration } = judged;
   const style = createStyle(colours, columns);
-  if (interrupted !== null) {
-    const summary = `${describeCluster(header)} was ${interrupted} after ${formatSeconds(duration)}`;
-    // Findings may be artifacts of the interruption. But a message flood is certain, and may have ended the
-    // run. Show only the flood and the findings before it.
-    const flood = findLeadingFlood(findings);
-    const warnings = flood === undefined ? [] : findings.slice(0, findings.indexOf(flood) + 1);
-    const verdict = renderVerdict("unknown", `${summary}, so there is no verdict`, [], style);
-    return [verdict, ...warnings.map((warning) => renderWarning(warning, style))].join("\n");
-  }
-  return [...renderBusyNote(judged, style), renderVerdict(valid, summarizeRun(judged), findings, style)].join(
-    "\n",
-  );
+  const findings = listFindings(judged);
+  const verdict = renderVerdict(summarizeRun(judged), describeRun(judged), findings, style);
+  const { interrupted } = judged;
+  if (interrupted === null) return [...renderBusyNote(judged, style), verdict].join("\n");
+  if (findings[0]?.kind === "interrupted") return verdict;
+  return [verdict, renderBeneathLead(phrase("run-interrupted", { text: interrupted }), style)].join("\n");
 }
 
 /** Renders a warning to print above the verdict. Empty unless the machine was too busy for the run. */
@@ -268,13 +251,10 @@ export function renderRunLocation(
 }
 
 /** Returns a summary such as `echo on 1 node: all 50 operations succeeded in 10.0 s`. */
-function summarizeRun({ header, results, duration, figuresEnd = duration }: RunResult): string {
+function describeRun({ header, results, duration, figuresEnd = duration }: RunResult): string {
   const clock = header.clock === "virtual" ? " of virtual time" : "";
-  return `${describeCluster(header)}: ${describeOperations(results)} in ${formatSeconds(figuresEnd)}${clock}`;
-}
-
-function describeCluster({ workload, nodes }: TraceHeader): string {
-  return `${workload} on ${pluralize(nodes.length, "node")}`;
+  const cluster = `${header.workload} on ${pluralize(header.nodes.length, "node")}`;
+  return `${cluster}: ${describeOperations(results)} in ${formatSeconds(figuresEnd)}${clock}`;
 }
 
 const MAELSTROM_CLOSING_LINES = {

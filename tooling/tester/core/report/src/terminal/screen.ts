@@ -17,7 +17,7 @@ import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { Run, RunCode } from "@gossip-glomers/trace";
 import { citeExecutedLines } from "../code/cite-lines.ts";
 import { toFailure } from "../code/failure.ts";
-import { describeShrunkRun } from "../summary/run-summary.ts";
+import { describeShrunkRun } from "../summary/describe-run.ts";
 import { renderExecutedLines, renderListingReminder, renderSendingLines } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import {

@@ -6,7 +6,7 @@ import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
 import { type Datum, type DatumRecord, EdnList, isVector, Keyword } from "@gossip-glomers/trace";
 import { formatSignificant, pluralize } from "../format.ts";
-import { countDeclaredErrors, countLostValues, countOperations } from "../summary/run-summary.ts";
+import { countDeclaredErrors, countLostValues, countOperations } from "../summary/describe-run.ts";
 import type { Palette } from "./style.ts";
 import { renderField } from "./text.ts";
 

@@ -1,6 +1,6 @@
 import type { DatumRecord, Operation } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
-import { countDeclaredErrors, describeOperations, describeSuccess } from "./run-summary.ts";
+import { countDeclaredErrors, describeOperations, describeSettings } from "./describe-run.ts";
 
 /** Results with five `ok` operations. */
 function createResults({ valid, crashes }: { valid: boolean; crashes: number }): DatumRecord {
@@ -50,28 +50,15 @@ test("does not count the planned crashes of clients as operations", () => {
   );
 });
 
-test.each([
-  [1, "1 message"],
-  [1.001, "1 message"],
-  [0.5, "0.5 messages"],
-  [12.34, "12.3 messages"],
-])("a cost of %d per operation reads as %s", (messagesPerOp, expected) => {
-  const results = {
-    ...createResults({ valid: true, crashes: 0 }),
-    net: { servers: { "msgs-per-op": messagesPerOp } },
-  };
-  const { because } = describeSuccess({ workload: "echo", nodeCount: 2, partitionCount: 0 }, results);
-  expect(because).toBe(`5 operations, at ${expected} between nodes per operation.`);
-});
-
-test("a log without times has no poll lag", () => {
-  const results = createResults({ valid: true, crashes: 0 });
-  const { because } = describeSuccess({ workload: "kafka", nodeCount: 0, partitionCount: 0 }, results);
-  expect(because).toBe("5 operations.");
-});
-
-test("the headline of a valid broadcast counts its nodes and partitions", () => {
-  const results = createResults({ valid: true, crashes: 0 });
-  const { headline } = describeSuccess({ workload: "broadcast", nodeCount: 5, partitionCount: 1 }, results);
-  expect(headline).toBe("Every value reached all 5 nodes, despite a partition.");
+test("prints a loss rate without a rounding error", () => {
+  const header = {
+    kind: "run",
+    version: 1,
+    workload: "echo",
+    nodes: ["n0"],
+    clock: "virtual",
+    seed: 1,
+    keyOrder: "maelstrom",
+  } as const;
+  expect(describeSettings({ ...header, options: { loss: 0.07 } })).toBe("echo on 1 node, 7 % message loss");
 });

@@ -1,0 +1,166 @@
+/** Every screen gives a run the same outcome and headline. */
+import { copyFileSync, cpSync, existsSync, readFileSync, realpathSync } from "node:fs";
+import type { Server } from "node:http";
+import { join } from "node:path";
+import { copyFolder } from "@gossip-glomers/config/stray-files";
+import type { RunSummary } from "@gossip-glomers/report";
+import type { CommandResult } from "@gossip-glomers/report/terminal";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { createStoreServer } from "../../src/serve/server.ts";
+import { createTempDirectory, fixture, glomers, runLine } from "../utils/glomers.ts";
+
+interface Entry {
+  readonly directory: string;
+  readonly summary: RunSummary;
+}
+
+const PHONE = { width: 390, height: 844 };
+const PAGE_LABELS = { valid: "Valid", invalid: "Failed", failed: "Failed", unknown: "Unknown" };
+const JSON_VERDICTS = { valid: "passed", invalid: "failed", failed: "failed", unknown: "unknown" };
+
+/** Commands that make a run, by the name under which the store gets it. */
+const COMMANDS = {
+  "failed-part": ["challenges", "6b", "--module", "subtle-nodes.mjs", "--", "waits-for-service"],
+  "unfired-fault": [
+    ..."test -w g-counter --module newest-total.mjs --node-count 1 --time-limit 1 --at".split(" "),
+    "0.5s kill n0 after send missing",
+  ],
+  shrunk:
+    "test -w g-counter --module newest-total.mjs --node-count 3 --time-limit 1 --rate 300 --latency 10".split(
+      " ",
+    ),
+};
+
+const temp = createTempDirectory();
+const liveRuns = new Map<string, { readonly result: CommandResult; readonly junit: string }>();
+let entries: readonly Entry[];
+
+beforeAll(async () => {
+  copyFolder(MAELSTROM_RUNS, join(temp.path, "runs/corpus"));
+  copyFolder(
+    join(import.meta.dirname, "../check-runs/crashed-maelstrom-runs"),
+    join(temp.path, "runs/crashed"),
+  );
+  for (const file of ["subtle-nodes.mjs", "newest-total.mjs"])
+    copyFileSync(fixture(file), join(temp.path, file));
+  for (const [name, [command = "", ...args]] of Object.entries(COMMANDS)) {
+    const { out } = await glomers(
+      temp.path,
+      command,
+      "--seed",
+      "1",
+      "--json",
+      "--junit",
+      "junit.xml",
+      ...args,
+    );
+    const junit = readFileSync(join(temp.path, "junit.xml"), "utf8");
+    liveRuns.set(`runs/own/${name}`, { result: JSON.parse(out), junit });
+    cpSync(realpathSync(join(temp.path, "store/latest")), join(temp.path, "runs/own", name), {
+      recursive: true,
+    });
+  }
+  entries = JSON.parse((await runLine(temp.path, "check --json runs")).out);
+});
+afterAll(() => temp.remove());
+
+const unwrap = (text: string): string => text.replace(/\s+/g, " ");
+
+function getSummary(name: string): RunSummary {
+  const entry = entries.find(({ directory }) => directory === name);
+  if (entry === undefined) throw new Error(`check --json omits ${name}`);
+  return entry.summary;
+}
+
+it("the terminal and the table agree with check --json, which omits no run", async () => {
+  const table = (await runLine(temp.path, "check runs")).out.split("\n");
+  expect(table.filter((row) => row.startsWith("runs/"))).toHaveLength(entries.length);
+  expect(entries.length).toBeGreaterThan(40);
+  for (const { directory, summary } of entries) {
+    const status = summary.outcome.toUpperCase();
+    const { out } = await runLine(temp.path, `check ${directory}`);
+    expect(out, directory).toMatch(new RegExp(`^${status} `, "m"));
+    expect(unwrap(out), directory).toContain(summary.headline);
+    const [, , ours, , , ...text] =
+      table.find((row) => row.startsWith(`${directory} `))?.split(/ {2,}/) ?? [];
+    // A run that does not name its workload cannot be checked.
+    expect([status, "–"], directory).toContain(ours);
+    expect(text.join(" "), directory).toContain(summary.headline);
+  }
+});
+
+it("the --json and JUnit of a run agree with its later check", () => {
+  for (const [name, { result, junit }] of liveRuns) {
+    const { outcome, headline, because } = getSummary(name);
+    expect(result.tests, name).toMatchObject([{ verdict: JSON_VERDICTS[outcome] }]);
+    expect(result.tests[0]?.findings[0], name).toMatchObject({ severity: "error", headline, cause: because });
+    expect(junit.replaceAll("&#34;", '"'), name).toContain(`message="${headline}"`);
+  }
+  expect(getSummary("runs/own/failed-part")).toMatchObject({
+    outcome: "failed",
+    part: "Challenge 6b failed",
+  });
+  expect(getSummary("runs/own/unfired-fault").headline).toContain("never fired");
+  expect(existsSync(join(temp.path, "runs/own/shrunk/shrunk"))).toBe(true);
+});
+
+it.each(["out-of-memory", "killed-in-analysis", "no-gnuplot", "checker-throws"])(
+  "the summary of %s says that Maelstrom's analysis failed",
+  (name) => {
+    expect(getSummary(`runs/crashed/${name}`).maelstrom?.note).toContain("ours alone");
+  },
+);
+
+describe.runIf(hasBrowser)("in a browser", () => {
+  async function listen(server: Server): Promise<string> {
+    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    const address = server.address();
+    return `http://127.0.0.1:${typeof address === "object" ? address?.port : ""}`;
+  }
+
+  it("the list of runs and every page agree with check --json, and no page throws", async () => {
+    const server = createStoreServer({
+      store: join(temp.path, "runs"),
+      displayName: "runs",
+      allowedHosts: null,
+    });
+    const url = await listen(server);
+    const context = await createBrowserContext({ viewport: PHONE });
+    onTestFinished(async () => {
+      await context.close();
+      server.close();
+    });
+    const page = await context.newPage();
+    const errors: string[] = [];
+    page.on("pageerror", ({ message }) => errors.push(`${page.url()}: ${message}`));
+
+    await page.goto(url);
+    const link = page.getByRole("link", { name: "corpus/echo/012" });
+    await link.focus();
+    // The list checks the runs that are on screen.
+    await page.setViewportSize({ ...PHONE, height: 30_000 });
+    await expect.poll(() => page.locator("td.unchecked").count(), { timeout: 60_000 }).toBe(0);
+    expect(await page.locator("a:focus").textContent()).toBe("corpus/echo/012");
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(PHONE.width);
+    const rows = await page.locator("tbody tr").allInnerTexts();
+
+    await page.setViewportSize(PHONE);
+    for (const { directory, summary } of entries) {
+      const { outcome, part, headline, maelstrom } = summary;
+      const name = directory.slice("runs/".length);
+      const [, shownOutcome, text] = rows.find((row) => row.startsWith(`${name}\t`))?.split("\t") ?? [];
+      expect([shownOutcome, text], name).toEqual([part ?? outcome, expect.stringContaining(headline)]);
+
+      await page.goto(`${url}/run/${name}/`);
+      // This section appears last, once the trace is loaded.
+      await page.locator("#run, .failure-notice").first().waitFor();
+      const shown = await page.locator(".verdict, h1").allTextContents();
+      expect(shown, name).toEqual([part ?? PAGE_LABELS[outcome], headline]);
+      if (maelstrom?.note)
+        expect(await page.locator(".because").allTextContents(), name).toContain(maelstrom.note);
+    }
+    expect(errors).toEqual([]);
+  });
+});
