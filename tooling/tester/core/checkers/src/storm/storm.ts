@@ -25,8 +25,10 @@ import {
   perRun,
   type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/trace";
 import {
+  countRequestsWithSameFields,
   type ForwardingLoop,
   findCirculatingValue,
   findForwardingLoop,
@@ -225,17 +227,33 @@ function traceRepetition(run: Run, sample: SendEvent): Repetition {
     first,
     copies,
     received,
-    comesBack: received.length >= MIN_REPEATS && !arePolls(run, copies, received),
+    comesBack: received.length >= MIN_REPEATS && !arePolls(run, first, copies, received),
     isClientRequest: [...run.messages.values()].some((message) => isClient(message.src) && isCopy(message)),
   };
+}
+
+/** Whether a request's fields come from a client, or vary. A constant such as `version: 2` says nothing. */
+function hasContent(run: Run, request: SendEvent): boolean {
+  const fields = fingerprintFields(request);
+  if (fields === "{}") return false;
+  if (countRequestsWithSameFields(run, request) > 0) return true;
+  return listTraffic(run).some(
+    (other) => typeOf(other) === typeOf(request) && fingerprintFields(other) !== fields,
+  );
 }
 
 /**
  * Whether each copy follows the reply to the previous one. Nodes that poll each other send equal requests, but
  * forward nothing. If an equal request arrives in between, it may be the trigger, unless it has no content.
  */
-function arePolls(run: Run, copies: readonly SendEvent[], received: readonly SendEvent[]): boolean {
+function arePolls(
+  run: Run,
+  first: SendEvent,
+  copies: readonly SendEvent[],
+  received: readonly SendEvent[],
+): boolean {
   const journal = Journal.of(run);
+  const isEmpty = !hasContent(run, first);
   const countReceipts = (position: number) =>
     countBefore(received, (message) => journal.arrivalPosition(message), position);
   const polls = copies.filter((copy, index) => {
@@ -245,7 +263,7 @@ function arePolls(run: Run, copies: readonly SendEvent[], received: readonly Sen
     const repliedAt = journal.arrivalPosition(reply);
     const sentAt = journal.sendPosition(copy);
     if (repliedAt > sentAt) return false;
-    return fingerprintFields(copy) === "{}" || countReceipts(repliedAt) === countReceipts(sentAt);
+    return isEmpty || countReceipts(repliedAt) === countReceipts(sentAt);
   });
   return polls.length >= copies.length * MIN_REACTION_SHARE;
 }

@@ -153,6 +153,18 @@ test("two retry timers are not called a loop, although each node keeps receiving
   );
 });
 
+test("nodes that poll each other with a constant field are not said to forward", () => {
+  const run = startBroadcast();
+  const pull = { type: "pull", version: 2 };
+  for (let round = 0; round < 600; round++) {
+    run.wait(1).send("n0", "n1", { type: "pull_ok", in_reply_to: round - 1 });
+    run.send("n0", "n1", { ...pull, msg_id: round });
+    run.wait(1).send("n1", "n0", { type: "pull_ok", in_reply_to: round });
+    run.send("n1", "n0", { ...pull, msg_id: round });
+  }
+  expect(explainStorm(run)).toMatch(/the same message 600 times(?!.*forwarded)/);
+});
+
 test("a loop keeps its sentence although each copy waits in a busy node's input", () => {
   const run = startBroadcast();
   for (let hop = 0; hop < 600; hop++) {
