@@ -65,6 +65,19 @@ test.each([
   expect(types.filter((type) => type === "topology")).toHaveLength(topologies);
 });
 
+test.each([
+  ["none of the requests that it missed", "", 0],
+  ["ten of the requests that it missed with --maelstrom-compat", " --maelstrom-compat", 10],
+])("a restarted node gets %s", async (_, flags, count) => {
+  const { messages, deliveries } = await run(
+    `--node-count 1 --concurrency 20 --rate 100 --time-limit 1 --faults kill --nemesis-interval 1000${flags}`,
+  );
+  const sent = [...messages.values()];
+  const init = sent.findLast((message) => typeOf(message) === "init");
+  const missed = sent.filter(({ id, at }) => id < (init?.id ?? 0) && (deliveries.get(id) ?? 0) > at + 100e6);
+  expect(missed).toHaveLength(count);
+});
+
 const SINGLE_NODE = "--node-count 1 --rate 20 --time-limit 1";
 
 test.each(["--faults kill --max-down minority", "--faults pause --aim --nemesis-interval 1000"])(

@@ -47,6 +47,11 @@ export class Mailbox {
     return next !== undefined && next.at <= this.#clock.now();
   }
 
+  /** The number of messages that have not been dequeued. */
+  get size(): number {
+    return this.#queue.size;
+  }
+
   /** Enqueues a message. Equal deadlines are ordered by message id. */
   enqueue(message: Envelope, deadline: Nanoseconds): void {
     this.#queue.push({ at: deadline, sequence: message.id, message });

@@ -219,6 +219,23 @@ describe("a node that is down", () => {
     ]);
   });
 
+  test("with a backlog, gets the first ten messages after init, each no earlier than its deadline", async () => {
+    const { network, events, at, runUntil } = setUp(["n0", "n1", "c0"], latency100Ms);
+    const received: unknown[] = [];
+    network.send({ src: "n0", dest: "n1", body: "dequeued" });
+    at(30, () => network.send({ src: "n0", dest: "n1", body: "queued" }));
+    at(50, () => network.takeDown("n1", true));
+    const requests = Array.from({ length: 12 }, (_, index) => index);
+    for (const body of requests) at(60 + body, () => network.send({ src: "c0", dest: "n1", body }));
+    at(110, () => network.attach("n1", ({ body }) => received.push(body)));
+    at(111, () => network.send({ src: "c0", dest: "n1", body: "init" }));
+    at(112, () => network.deliverBacklog("n1"));
+    await runUntil(300);
+    expect(received).toEqual(["init", ...requests.slice(0, 9), "queued"]);
+    expect(events.at(-1)).toEqual({ kind: "recv", at: 130 * NS_PER_MS, id: 1 });
+    expect(events.flatMap((event) => (event.kind === "drop" ? event.id : []))).toEqual([0, 11, 12, 13]);
+  });
+
   test("cannot send, and keeps its address even if its host detaches it", () => {
     const { network } = setUp(["n0", "n1"]);
     network.takeDown("n1");

@@ -23,7 +23,7 @@ import type { Random } from "../random/random.ts";
 import { milliseconds } from "../vocabulary.ts";
 import { type Baseline, replayDraws } from "./baseline.ts";
 import { FifoOrder } from "./fifo-order.ts";
-import { Mailbox } from "./mailbox.ts";
+import { Mailbox, type QueuedMessage } from "./mailbox.ts";
 import {
   createDelaySampler,
   createLatencySampler,
@@ -41,6 +41,9 @@ import { RoundTrips } from "./round-trips.ts";
 
 /** After `calm()`, the latency gradually drops to this cap. The cap is far below any election timeout. */
 const CALM_LATENCY_MS = 10;
+
+/** Maelstrom's main branch queues this many messages for a killed node (MAELSTROM.md section 2). */
+const MAX_BACKLOG_MESSAGES = 10;
 
 /** The fault that blocks a link. Partitions and one-way faults start and heal independently. */
 type BlockCause = Extract<DropReason, "partition" | "one-way">;
@@ -115,6 +118,8 @@ export class SimulatedNetwork {
   readonly #detached = new Set<string>();
   /** Addresses of killed nodes that will restart. */
   readonly #down = new Set<string>();
+  /** For each node that `takeDown` keeps messages for, those messages and their deadlines. */
+  readonly #backlogs = new Map<string, Omit<QueuedMessage, "sequence">[]>();
   /** For each node that has not started yet, the messages that wait for it. */
   readonly #heldMessages = new Map<string, { readonly message: Envelope; readonly latencyMs: number }[]>();
   /** For each cause, maps a receiver to the sources whose messages it drops. */
@@ -206,14 +211,35 @@ export class SimulatedNetwork {
   /**
    * Marks a killed node as down. Its address stays valid, but messages that arrive before the restart are
    * dropped. Messages that arrive after the restart reach the new process.
+   *
+   * @param keepsBacklog - queues the first few messages for `deliverBacklog` instead, as Maelstrom does
    */
-  takeDown(address: string): void {
+  takeDown(address: string, keepsBacklog = false): void {
     const mailbox = this.#mailboxes.get(address);
     if (mailbox === undefined) return;
     this.#mailboxes.delete(address);
     this.#down.add(address);
-    for (const { message, at } of mailbox.close()) {
+    const undelivered = mailbox.close();
+    if (keepsBacklog) {
+      // Maelstrom writes the message that it has already dequeued to the dead process.
+      const [dequeued, ...queued] = undelivered;
+      if (dequeued !== undefined) this.#drop(dequeued.message, "down");
+      this.#backlogs.set(address, queued);
+      return;
+    }
+    for (const { message, at } of undelivered) {
       if (at > this.#clock.now()) this.#enqueueAt(at, message, 0);
+      else this.#drop(message, "down");
+    }
+  }
+
+  /** Gives a restarted node the messages that were kept for it, earliest first, while its queue has room. */
+  deliverBacklog(address: string): void {
+    const backlog = this.#backlogs.get(address) ?? [];
+    this.#backlogs.delete(address);
+    const room = MAX_BACKLOG_MESSAGES - (this.#mailboxes.get(address)?.size ?? 0);
+    for (const [index, { message, at }] of backlog.toSorted((a, b) => a.at - b.at).entries()) {
+      if (index < room) this.#enqueue(message, Math.max(0, at - this.#clock.now()) / NS_PER_MS);
       else this.#drop(message, "down");
     }
   }
@@ -386,9 +412,16 @@ export class SimulatedNetwork {
   /** Enqueues a message, unless its receiver went down or detached while the message was delayed. */
   #enqueue(message: Envelope, latencyMs: number): void {
     const mailbox = this.#mailboxes.get(message.dest);
-    if (mailbox !== undefined) mailbox.enqueue(message, this.#clock.now() + milliseconds(latencyMs));
-    else if (this.#down.has(message.dest)) this.#drop(message, "down");
+    const at = this.#clock.now() + milliseconds(latencyMs);
+    if (mailbox !== undefined) mailbox.enqueue(message, at);
+    else if (this.#down.has(message.dest)) this.#keepOrDrop(message, at);
     else this.#heldMessages.get(message.dest)?.push({ message, latencyMs });
+  }
+
+  #keepOrDrop(message: Envelope, at: Nanoseconds): void {
+    const backlog = this.#backlogs.get(message.dest);
+    if (backlog !== undefined && backlog.length < MAX_BACKLOG_MESSAGES) backlog.push({ message, at });
+    else this.#drop(message, "down");
   }
 
   #dropIfBlocked(message: Envelope): boolean {

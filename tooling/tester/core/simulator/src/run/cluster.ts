@@ -194,7 +194,7 @@ export class Cluster {
 
   /**
    * Kills those of `nodes` that are alive, and returns them. They lose their state, and messages to them are
-   * dropped.
+   * dropped, except for the few that `maelstromCompat` keeps.
    */
   async kill(nodes: readonly string[]): Promise<readonly string[]> {
     const running: string[] = [];
@@ -207,14 +207,14 @@ export class Cluster {
     }
     return this.#applyToEach(running, (hosted) => {
       // The address comes back up when the host attaches the restarted node to the network.
-      this.#context.network.takeDown(hosted.name);
+      this.#context.network.takeDown(hosted.name, this.#context.maelstromCompat);
       return hosted.kill();
     });
   }
 
   /**
    * Restarts those of `nodes` that were killed, and returns them. Each starts without state, and gets `init`
-   * again. Except with `maelstromCompat`, it also gets the workload's setup.
+   * again. It then gets the workload's setup or, with `maelstromCompat`, the messages that were kept for it.
    * @throws {SetupError} if a node fails to come back
    */
   async restart(nodes: readonly string[]): Promise<readonly string[]> {
@@ -271,6 +271,7 @@ export class Cluster {
     // Shutdown has closed all clients. A new one would wait for its reply beyond the end of the run.
     if (this.#isShuttingDown) return;
     await this.#initialise(node);
+    this.#context.network.deliverBacklog(node);
     const client = this.#setupClients.get(node);
     if (client !== undefined && this.#context.maelstromCompat !== true) await this.#setUp(client);
     this.#ready.set(node, hosted);
