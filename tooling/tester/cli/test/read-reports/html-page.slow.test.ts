@@ -472,9 +472,13 @@ describe.runIf(hasBrowser)("the page", () => {
       await page.getByLabel("Filter messages").fill(query);
       await expect.poll(listIds).toEqual([id]);
     }
-    // A bare number also finds the bodies that contain it.
-    await page.getByLabel("Filter messages").fill(`${id} lost`);
-    await expect.poll(listIds).toContain(id);
+    await page.getByLabel("Filter messages").fill("no such message");
+    await page.getByText("Nothing matches").waitFor();
+    // Among other words, a number is a value and not an id.
+    await page.getByLabel("Filter messages").fill("type:broadcast message 22");
+    await page.locator("#messages [role=status]", { hasText: /^[1-9]\d* of/ }).waitFor();
+    for (const body of await page.locator("#messages td.body").allTextContents())
+      expect(body).toMatch(/"type":"broadcast",.*:22\b/);
   });
 
   it("filters messages and log lines, in tables that are one tab stop each", async () => {
@@ -615,6 +619,54 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await tab.locator(".failure-notice").textContent()).toMatch(/messages and logs.*line 1/);
     expect(await tab.locator(".story li").count()).toBeGreaterThan(0);
     await tab.close();
+  });
+
+  it("explains 100 further cases of a duplicate offset, each with source, and says why it stops", async () => {
+    const args = "-w kafka --node-count 2 --concurrency 4 --rate 200 --time-limit 5";
+    const original = await runServer(unreplicatedNodes.kafka, args);
+    // For a returned reply, the trace cites the handler's first line as a guess.
+    const source = { file: "node.js", line: 1 };
+    const events = original.run.events.map((event) => (event.kind === "send" ? { ...event, source } : event));
+    const run = mkdtempSync(join(folder, "cases-"));
+    writeFileSync(join(run, "trace.jsonl"), printTrace({ ...original, run: { ...original.run, events } }));
+    const { node = "", at = 0, message = 0 } = original.findings[0]?.story.steps.at(-1) ?? {};
+    const line = { ...source, line: 2, role: "normal", values: [], facts: [], visits: [] } as const;
+    const lines = [{ ...line, messages: [message], returnsReply: true as const }];
+    const execution = {
+      node,
+      at,
+      message: null,
+      lines,
+      omittedLineCount: 0,
+      hasEnded: true,
+      crashedAt: null,
+    };
+    writeCodeFile(run, {
+      sources: [{ ...source, text: "send() {\nreturn offset;" }],
+      executions: [execution],
+    });
+    await open(`${writePage(run, readJudgedRun(run, disk))}#finding=0&other=100`);
+
+    await page.getByText(/^Case 101 of/).waitFor();
+    await page.getByText("only counts the other cases").waitFor();
+    await page.locator(".story li").last().click();
+    expect(await page.locator(".source .sender").textContent()).toContain("return offset");
+  });
+
+  it("lists the links that a ring partition cuts", async () => {
+    const args =
+      "-w broadcast --node-count 5 --time-limit 3 --rate 5 --nemesis partition --nemesis-interval 0.1";
+    await open(await runAndWritePage(retryingBroadcast, args));
+    await page
+      .getByText(/^Links cut from/)
+      .first()
+      .click();
+    expect(
+      await page
+        .getByText(/^n\d and n\d cannot reach n\d$/)
+        .filter({ visible: true })
+        .count(),
+    ).toBe(5);
   });
 
   it("shows HTML from a node as text", async () => {

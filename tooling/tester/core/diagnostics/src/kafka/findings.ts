@@ -38,9 +38,6 @@ import {
 import { findPollPattern } from "./poll-patterns.ts";
 import { explainAllowedJumps, explainBlindSpot } from "./unchecked.ts";
 
-/** Each explanation searches the trace, so further cases are only counted. */
-const MAX_EXPLAINED_CASES = 20;
-
 /** The cases of one finding. They are explained on demand. */
 interface CaseGroup {
   readonly kind: FindingKind;
@@ -113,9 +110,8 @@ function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
       if (!addsKey) continue;
       // Skip a key if an earlier tier reported it. The earlier anomaly probably caused the current anomaly.
       const ownCases = cases.filter(({ key }) => !keysOfEarlierTiers.has(key));
-      const explained = ownCases.slice(0, MAX_EXPLAINED_CASES).map(({ explain }) => explain);
-      const omittedCount = ownCases.length - explained.length;
-      findings.push(...buildFindings(analysis.run, kind, "error", explained, { omittedCount }));
+      const explained = ownCases.map(({ explain }) => explain);
+      findings.push(...buildFindings(analysis.run, kind, "error", explained));
       for (const { key } of ownCases) reportedKeys.add(key);
     }
   }

@@ -4,6 +4,9 @@ import type { Run } from "@gossip-glomers/trace";
 import type { JSX } from "preact";
 import { CONVERSATION_HEADINGS, listConversationCells } from "../summary/conversation-cells.ts";
 
+/** The table scrolls, so it has more room than the terminal's. */
+const MAX_TYPE_LENGTH = 80;
+
 export function ConversationSection({ run }: { readonly run: Run }): JSX.Element | null {
   const rows = countConversation(run);
   if (rows.length === 0) return null;
@@ -25,7 +28,7 @@ export function ConversationSection({ run }: { readonly run: Run }): JSX.Element
           <tbody>
             {rows.map((row, index) => (
               <tr key={index}>
-                {listConversationCells(row).map(({ text, isNotable }, column) => (
+                {listConversationCells(row, MAX_TYPE_LENGTH).map(({ text, isNotable }, column) => (
                   <td key={column}>{isNotable ? <b>{text}</b> : text}</td>
                 ))}
               </tr>

@@ -22,6 +22,11 @@ it("finds the messages between nodes that contain a value, or a key together wit
   expect(followValue(run, null, "")).toBeNull();
 });
 
+it("takes no single field for both the key and the value", () => {
+  const equal = runOfEvents([...messages, message(5, { type: "append", key: "9", value: 9 })]);
+  expect([...(followValue(equal, null, "9:9")?.messageIds ?? [])]).toEqual([5]);
+});
+
 it("counts the messages with a broadcast value, although no node has learned it from them", () => {
   const op: Operation = { index: 0, time: 0, type: "invoke", process: 0, f: "broadcast", value: 7 };
   const ignored = runOfEvents([

@@ -71,7 +71,8 @@ function containsPair(json: ExactJson, key: string, value: string): boolean {
   if (fields.some(([name, child]) => name === key && contains(child, value))) return true;
   const children = isExactList(json) ? json : fields.map(([, child]) => child);
   const scalars = children.filter(isScalar).map(String);
-  if (scalars.includes(key) && scalars.includes(value)) return true;
+  // One scalar cannot be both, or every message about key 9 would contain 9:9.
+  if (scalars.includes(key) && scalars.toSpliced(scalars.indexOf(key), 1).includes(value)) return true;
   return children.some((child) => containsPair(child, key, value));
 }
 

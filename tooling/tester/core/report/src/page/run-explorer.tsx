@@ -11,6 +11,7 @@ import { MessageSection } from "./events/message-section.tsx";
 import { followValue } from "./follow.ts";
 import { CommandSection, FindingsSection, MetricsSection } from "./sections.tsx";
 import type { Selection, SelectionHandler } from "./selection.ts";
+import { CutLinks } from "./timeline/cut-links.tsx";
 import { clampSpan, type Span } from "./timeline/span.ts";
 import { Timeline } from "./timeline/timeline.tsx";
 import { Toolbar } from "./timeline/toolbar.tsx";
@@ -66,6 +67,9 @@ export function RunExplorer(props: Props): JSX.Element {
     [selection.window, tracks, propagation, showsSuccess],
   );
 
+  // Panning renders this component on every frame, and Preact skips an element that has not changed.
+  const cutLinks = useMemo(() => <CutLinks run={run} nodes={data.nodes} />, [run, data.nodes]);
+
   const setQuery = (follow: string): void => onSelect({ follow });
   const showTime = (at: Nanoseconds): void => {
     const around = { from: at - EVENT_PADDING_NS, to: at + EVENT_PADDING_NS };
@@ -102,6 +106,7 @@ export function RunExplorer(props: Props): JSX.Element {
               onSpanChange={(window) => onSelect({ window })}
               onQueryChange={setQuery}
             />
+            {cutLinks}
           </ErrorBoundary>
         )}
       </section>

@@ -2,7 +2,7 @@
  * Gives each message one source line, wherever the page cites it. If a handler returns its reply, the trace
  * can only guess the line, and the recording knows better (`cite-lines.ts`).
  */
-import type { Run, RunCode, SourceLocation } from "@gossip-glomers/trace";
+import { type Run, type RunCode, type SourceLocation, typeOf } from "@gossip-glomers/trace";
 import { type Context, createContext } from "preact";
 import { formatSource } from "../format.ts";
 
@@ -16,6 +16,18 @@ const keepSource: SourceCorrector = (_, cited) => cited;
 
 /** Each run on the page provides its own, because a shrunk run reuses message ids. */
 export const Sources: Context<SourceCorrector> = createContext(keepSource);
+
+/** For a reply whose own line is uncertain, finds the line that returned a recorded reply of the same type. */
+export function findSimilarReplyLine(run: Run, code: RunCode, id: number): SourceLocation | undefined {
+  const reply = run.messages.get(id);
+  if (reply === undefined) return undefined;
+  const isSimilar = (other: number): boolean => {
+    const message = run.messages.get(other);
+    return message?.source !== undefined && typeOf(message) === typeOf(reply);
+  };
+  const lines = code.executions.flatMap((execution) => execution.lines);
+  return lines.find(({ returnsReply, messages }) => returnsReply && messages.some(isSimilar));
+}
 
 export function createSourceCorrector(run: Run | null, code: RunCode | undefined): SourceCorrector {
   if (run === null || code === undefined) return keepSource;

@@ -21,14 +21,18 @@ export interface ConversationCell {
   readonly isEmpty: boolean;
 }
 
-const MAX_TYPE_LENGTH = 24;
+/** Fits `list_committed_offsets_ok`, the longest type in Maelstrom's workloads. */
+const MAX_TYPE_LENGTH = 25;
 const MAX_CODE_LENGTH = 12;
 const MAX_LISTED_CODES = 3;
 
 /** Shown instead of a count if no message expected a reply. */
 const NOT_APPLICABLE = "–";
 
-export function listConversationCells(row: ConversationRow): readonly ConversationCell[] {
+export function listConversationCells(
+  row: ConversationRow,
+  maxTypeLength?: number,
+): readonly ConversationCell[] {
   const regularities = listRegularities(row);
   const label = (text: string): ConversationCell => ({ text, isNotable: false, isEmpty: false });
   function cell(regularity: Regularity, notableText: string, count: number, text: string): ConversationCell {
@@ -39,7 +43,7 @@ export function listConversationCells(row: ConversationRow): readonly Conversati
   const isRequest = awaited > 0 || answered > 0 || refused.size > 0;
   const refusals = formatRefusals(row);
   return [
-    label(formatType(type)),
+    label(formatType(type, maxTypeLength)),
     label(`${from} → ${to}`),
     label(groupDigits(sent)),
     cell("always-lost", "all", lost, formatLost(row)),
@@ -62,8 +66,8 @@ export function formatLost({ lost, possiblyLost }: ConversationRow): string {
   return `${groupDigits(lost)} to ${groupDigits(lost + possiblyLost)}`;
 }
 
-export function formatType(type: string): string {
-  return type === "" ? "(no type)" : truncate(type, MAX_TYPE_LENGTH);
+export function formatType(type: string, maxLength: number = MAX_TYPE_LENGTH): string {
+  return type === "" ? "(no type)" : truncate(type, maxLength);
 }
 
 /** `30 with code 22, 2 with code 20` */

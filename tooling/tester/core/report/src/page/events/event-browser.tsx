@@ -83,6 +83,9 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
           <span class="keys">double-click or Enter: show in the timeline</span>
         )}
       </div>
+      {isComplete && rows.length === 0 && (
+        <p class="lead">Nothing matches. Filter by words, or as in this example: {props.exampleQuery}</p>
+      )}
       <div class="events">
         {selectedRow !== undefined && (
           <>

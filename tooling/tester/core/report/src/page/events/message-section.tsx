@@ -6,6 +6,7 @@ import {
   type Run,
   type SendEvent,
   senderOf,
+  typeOf,
   viewReceivedBody,
 } from "@gossip-glomers/trace";
 import type { JSX } from "preact";
@@ -53,7 +54,7 @@ export function MessageSection({ run, followedId, ...link }: Props): JSX.Element
         columns={columns}
         toSearchable={(message) => toSearchable(message, run)}
         expandQuery={expandCitations}
-        exampleQuery="id:12, or from:n0 to:n1 lost"
+        exampleQuery="id:12, or type:read from:n0 to:n1 lost"
         followedRow={followedId === null ? undefined : run.messages.get(followedId)}
         renderDetails={({ id }) => <MessageDetails id={id} run={run} />}
       />
@@ -61,9 +62,9 @@ export function MessageSection({ run, followedId, ...link }: Props): JSX.Element
   );
 }
 
-/** Rewrites "message 141", as stories cite it, to `id:141`. */
+/** Rewrites "message 141", as stories cite it, to `id:141`. Among other words, it may mean a body's field. */
 function expandCitations(query: string): string {
-  return query.replace(/(?<!\S)"?message (\d+)"?/gi, "id:$1");
+  return query.replace(/^\s*"?message (\d+)"?\s*$/i, "id:$1");
 }
 
 function isLost(message: SendEvent, run: Run): boolean {
@@ -71,8 +72,8 @@ function isLost(message: SendEvent, run: Run): boolean {
 }
 
 function toSearchable(message: SendEvent, run: Run): Searchable {
-  const fields = { id: String(message.id), from: senderOf(message), to: message.dest };
+  const fields = { id: String(message.id), from: senderOf(message), to: message.dest, type: typeOf(message) };
   const fate = isLost(message, run) ? "lost" : "";
   const body = printExactJson(viewReceivedBody(message));
-  return { fields, text: `${fields.id} ${fields.from} ${fields.to} ${fate} ${body}` };
+  return { fields, text: `${fields.from} ${fields.to} ${fate} ${body}` };
 }

@@ -9,6 +9,7 @@ import { StepDetails } from "../details.tsx";
 import { ErrorBoundary } from "../error-boundary.tsx";
 import { clamp } from "../geometry.ts";
 import { LinearizationView } from "../linearization/linearization-view.tsx";
+import { findSimilarReplyLine } from "../sources.ts";
 import type { Span } from "../timeline/span.ts";
 import { useWidth } from "../use-width.ts";
 import type { Case } from "./cases.ts";
@@ -71,6 +72,11 @@ export function CaseView(props: Props): JSX.Element {
   const linearization = finding?.linearization;
   const quotes = finding === undefined ? [] : listQuotes(finding);
   const { code } = data;
+  const message = activeStep?.message;
+  const similarLine =
+    activeLine === undefined && message !== undefined && run !== null && code !== undefined
+      ? findSimilarReplyLine(run, code, message)
+      : undefined;
   const listing = useListing(shownCase.finding === 0 ? finding : undefined, code, run);
   // The listing explains the step that the case opens on. Any other step shows its own code.
   const shownListing = selectedIndex === keyIndex ? listing : null;
@@ -121,6 +127,12 @@ export function CaseView(props: Props): JSX.Element {
               {!data.isUntimed && <StepDetails step={activeStep} run={run} />}
               {code !== undefined && activeLine !== undefined && !isActiveStepListed && (
                 <SourceView code={code} source={activeLine} />
+              )}
+              {code !== undefined && similarLine !== undefined && (
+                <>
+                  <p class="after">This reply was not recorded. Another of its type came from here:</p>
+                  <SourceView code={code} source={similarLine} />
+                </>
               )}
             </div>
           </div>

@@ -40,7 +40,7 @@ export function Toolbar(props: Props): JSX.Element {
         {followed !== null && followed.receivedAt.size > 0 && <span>blue: has {followed.query}</span>}
         {tracks.messages.some(({ isLost }) => isLost) && <span>red: lost</span>}
         {tracks.operations.some(({ isOk }) => !isOk) && <span>red rings: failed or timed out</span>}
-        {hasPartitions && <span>hatched: cut off</span>}
+        {hasPartitions && <span>hatched: cut off from some nodes</span>}
         <span>drag to zoom, Shift-drag to pan, double-click to reset</span>
         <span>keys: + − ← → 0</span>
       </span>
