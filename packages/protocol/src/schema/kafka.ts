@@ -17,7 +17,7 @@ export const kafka: Protocol = {
   description: "Append-only logs. Each message has an offset, and offsets increase but may have gaps.",
   guarantees: {
     kafka:
-      "All nodes agree on the message at each offset of a log. A poll may stop before the end of a log, but must not skip a message. Every node must eventually serve every acknowledged message.",
+      "All nodes agree on the message at each offset of a log. A poll may stop before the end of a log, but must not skip a message. Every node must eventually serve every acknowledged message. It must list an offset for each key whose commit it acknowledged, and in the end, the one that clients committed last.",
   },
   rpcs: [
     {

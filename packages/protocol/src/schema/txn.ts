@@ -10,7 +10,7 @@ import type { Protocol } from "./rpc.ts";
 const TXN_CONFLICT = { code: 30, text: "another transaction wrote the key" };
 
 const CHOSEN_MODEL =
-  "Transactions must satisfy the consistency model that you choose with `--consistency-models`. The default is strict serializability.";
+  "Transactions must satisfy the consistency model that you choose with `--consistency-models`. The default is strict serializability. Under any model, every acknowledged write must eventually reach every node, unless it is overwritten.";
 
 const key = anything("The key; Maelstrom sends integers.");
 const read = literal("r", "Reads the key.");

@@ -1,5 +1,6 @@
 /** Nodes that must not pass their step. The tests in Node and those in browsers share them. */
 
+import type { ConditionId, MetricName } from "@gossip-glomers/challenges";
 import type { Params } from "@gossip-glomers/diagnostics";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { ANY_NUMBER, ANY_TEXT, ANY_WORD, regex, toPattern } from "@gossip-glomers/diagnostics/testing";
@@ -83,12 +84,16 @@ export const STARTER_FAILURES: Readonly<Record<string, RegExp>> = {
   "6c": regex`${PARTIAL_TRANSACTIONS}`,
 };
 
-interface WrongSolution {
+export interface WrongSolution {
   readonly step: string;
   readonly mistake: string;
+  /** The condition or limit that its failure must name. */
+  readonly condition: ConditionId | MetricName;
   /** Applied to the step's solution. */
   readonly edits: readonly Edit[];
   readonly failure: RegExp;
+  /** Set if the node passes the runs that the terminal makes too. */
+  readonly failsOnlyShortRun?: true;
 }
 
 /** Turns the retries of step 3d or 3e into a single message. */
@@ -115,7 +120,7 @@ export const FULL_MESH: readonly Edit[] = [
   ["_MS = 400", "_MS = 1000"],
 ];
 
-const NUMBERS_IN_STORE = `import { linKv } from "@gossip-glomers/kv-client";
+export const NUMBERS_IN_STORE = `import { linKv } from "@gossip-glomers/kv-client";
 import { broadcast } from "@gossip-glomers/protocol";
 
 export function server(node) {
@@ -133,6 +138,7 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "1",
     mistake: "changes the text",
+    condition: "echo",
     edits: [["request.echo", "request.echo.toLowerCase()"]],
     failure: toPattern(
       phrase("echo-mismatch", { node: "n0", text: { edn: `"Please${ANY_TEXT}` }, echo: ANY_TEXT }),
@@ -141,36 +147,42 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "2",
     mistake: "uses the clock as an id",
+    condition: "unique-ids",
     edits: [["`${node.id}-${count}`", "Date.now() % 10"]],
     failure: regex`${DUPLICATE_IDS}`,
   },
   {
     step: "3a",
     mistake: "drops the number 0",
+    condition: "values-arrive",
     edits: [["seen.add", "if (message) seen.add"]],
     failure: NEVER_READ,
   },
   {
     step: "3b",
     mistake: "tells only one neighbour",
+    condition: "values-arrive",
     edits: [["of neighbours", "of neighbours.slice(0, 1)"]],
     failure: NEVER_RECEIVED,
   },
   {
     step: "3c",
     mistake: "retries only once",
+    condition: "values-survive-partitions",
     edits: [["node.every(", "node.after("]],
     failure: NEVER_RECEIVED,
   },
   {
     step: "3c",
     mistake: "keeps its numbers in lin-kv",
+    condition: "own-values",
     edits: [[/^.*$/s, NUMBERS_IN_STORE]],
     failure: /which it cannot have received from any node, after a reply from lin-kv/,
   },
   {
     step: "3c",
     mistake: "returns the numbers 0 to 299",
+    condition: "only-sent-values",
     edits: [
       ["[...seen]", "Array.from({ length: 300 }, (_, number) => number)"],
       ["neighbour !== src", "false"],
@@ -182,18 +194,21 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "3d",
     mistake: "never retries",
+    condition: "values-survive-partitions",
     edits: SEND_ONCE,
     failure: NEVER_RECEIVED,
   },
   {
     step: "3e",
     mistake: "never retries",
+    condition: "values-survive-partitions",
     edits: SEND_ONCE,
     failure: NEVER_RECEIVED,
   },
   {
     step: "3e",
     mistake: "sends each value of a batch by itself",
+    condition: "msgs/op",
     edits: [
       [
         "node.sendUntilAcknowledged(neighbour, gossip, { values: batch })",
@@ -205,12 +220,15 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "3e",
     mistake: "never empties the batches of a full mesh",
+    condition: "msgs/op",
     edits: [...FULL_MESH, ["batches.clear();", ""]],
+    failsOnlyShortRun: true,
     failure: /messages per operation; the limit is 20/,
   },
   {
     step: "4",
     mistake: "syncs before a read and a write",
+    condition: "final-total",
     edits: [
       [
         /await kv\.update.*/,
@@ -222,18 +240,21 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "5a",
     mistake: "ignores commits",
+    condition: "commits",
     edits: [[/committed\.set.*/, ""]],
     failure: toPattern(phrase("final-commit-unlisted", { node: ANY_WORD, key: ANY_WORD })),
   },
   {
     step: "5a",
     mistake: "throws when it lists commits",
+    condition: "replies",
     edits: [["fromEntries(known)", "fromEntries(knwon)"]],
     failure: /knwon is not defined/,
   },
   {
     step: "5b",
     mistake: "appends with a read and a write",
+    condition: "unique-offsets",
     edits: [
       [
         /const log = await logs\.update.*/,
@@ -245,36 +266,42 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "5c",
     mistake: "answers polls from its own logs",
+    condition: "messages-arrive",
     edits: [[/if .*kafka\.poll.*/, ""]],
     failure: toPattern(phrase("final-polls-lack-record", { node: "n1", key: ANY_WORD, value: ANY_WORD })),
   },
   {
     step: "6a",
     mistake: "forgets writes after each transaction",
+    condition: "writes-stay",
     edits: [["txn({ txn }) {", "txn({ txn }) {\nregisters.clear();"]],
     failure: matchUnreadWrite("n0"),
   },
   {
     step: "6b",
     mistake: "never replicates",
+    condition: "writes-arrive",
     edits: [[/for \(const peer.*/, ""]],
     failure: matchUnreadWrite("n1"),
   },
   {
     step: "6b",
     mistake: "ignores the writes that it is sent",
+    condition: "writes-arrive",
     edits: [["apply(write);\n    return {};", "return {};"]],
     failure: matchUnreadWrite("n1"),
   },
   {
     step: "6b",
     mistake: "leaves writes out of its reply",
+    condition: "all-steps",
     edits: [['results.push(["w", key, value]);', ""]],
     failure: regex`${ALTERED_WRITES}`,
   },
   {
     step: "6b",
     mistake: "waits for the other node",
+    condition: "availability",
     edits: [
       ["txn({ txn })", "async txn({ txn })"],
       [
@@ -289,6 +316,7 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
   {
     step: "6c",
     mistake: "sends each write as it makes it",
+    condition: "read-committed",
     edits: [
       [
         "buffer.set(key, value);",

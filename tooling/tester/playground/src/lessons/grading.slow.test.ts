@@ -5,6 +5,7 @@
 import { phrase } from "@gossip-glomers/diagnostics";
 import { ANY_WORD, regex, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { expect, test } from "vitest";
+import { followGuide, followOutline } from "../../test/course/hint-nodes.ts";
 import { WRONG_SOLUTIONS } from "../../test/expected-failures.ts";
 import { type Edit, editSolution, runWorkspace } from "../../test/run-in-node.ts";
 import { getNumberOption, withOption } from "../workspace/options.ts";
@@ -21,7 +22,7 @@ function shorten(options: string): string {
 async function grade(
   stepId: string,
   code: string,
-): Promise<{ failure: string | null; warning: string | null }> {
+): Promise<{ failure: string | null; warning: string | null; condition: string | undefined }> {
   const step = getStep(stepId);
   const workspace = { ...createWorkspace(step), code };
   function execute({ planned, options, seed }: GradingRun) {
@@ -30,16 +31,35 @@ async function grade(
   }
   const result = await gradeStep(step, execute, [1]);
   if (result === null) throw new Error("the grading was cancelled");
-  return { failure: result.failure?.headline ?? null, warning: result.warning?.headline ?? null };
+  const { failure, warning } = result;
+  return {
+    failure: failure?.headline ?? null,
+    warning: warning?.headline ?? null,
+    condition: failure?.condition?.id,
+  };
 }
 
 test.each(STEPS)("step $id accepts its solution", async ({ id }) => {
   expect(await grade(id, editSolution(id))).toEqual({ failure: null, warning: null });
 });
 
-test.each(WRONG_SOLUTIONS)("step $step rejects a node that $mistake", async ({ step, edits, failure }) => {
-  expect((await grade(step, editSolution(step, ...edits))).failure).toMatch(failure);
+test.each(STEPS)("step $id accepts a node that follows its last hint", async (step) => {
+  expect((await grade(step.id, followGuide(step))).failure).toBeNull();
 });
+
+test.each(STEPS)("step $id accepts a node that follows the terminal's last hint", async (step) => {
+  expect((await grade(step.id, followOutline(step))).failure).toBeNull();
+});
+
+test.each(WRONG_SOLUTIONS)(
+  "step $step rejects a node that $mistake",
+  async ({ step, edits, failure, condition }) => {
+    expect(await grade(step, editSolution(step, ...edits))).toMatchObject({
+      failure: expect.stringMatching(failure),
+      condition,
+    });
+  },
+);
 
 test.each<[step: string, habit: string, edit: Edit, warning: RegExp]>([
   ["4", "does not await the update", ["await kv.update", "kv.update"], /acknowledged before seq-kv/],

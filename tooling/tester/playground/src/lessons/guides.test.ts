@@ -1,67 +1,29 @@
+/** Ties the hints and conditions to the nodes in `test/course`, which the slower tiers grade. */
+import { getTask, listConditions } from "@gossip-glomers/challenges";
 import { expect, test } from "vitest";
-import { type Edit, editStarter, runStep } from "../../test/run-in-node.ts";
-import { describeFailure } from "./grading.ts";
+import { listBrokenNodes } from "../../test/course/broken-nodes.ts";
+import { followGuide, followOutline } from "../../test/course/hint-nodes.ts";
 import { getGuide } from "./guides.ts";
-import { getSolution } from "./sources.ts";
-import { STEPS } from "./steps.ts";
+import { getPart, STEPS } from "./steps.ts";
 
-/**
- * For each step, the edits that its last hint describes. `code` comes from the last hint, and `apiCode` from
- * the previous hint.
- */
-const EDITS_BY_STEP: Readonly<Record<string, (code: string, apiCode: string) => readonly Edit[]>> = {
-  "1": () => [['"hello"', "request.echo"]],
-  "2": (code) => [[/return .*/, code]],
-  "3a": (code) => [[/\/\/ Returning .*/, code]],
-  "3b": (code) => [
-    ["node.serve", "let neighbours: readonly string[] = [];\nnode.serve"],
-    [/topology\(\) \{.*(?=read\(\))/s, code],
-  ],
-  "3c": (code) => [
-    [/node\.send.*/, "sendUntilAcknowledged(neighbour, message);"],
-    ["node.serve", `${code}\nnode.serve`],
-  ],
-  "3d": (code) => [[/neighbours = topology.*/, code]],
-  "3e": (code, apiCode) => [
-    ["type Node }", "message, type Node }"],
-    ["export", `${apiCode}\nexport`],
-    [/if \(seen\.has.*?\n {6}\}/s, "receive(message, src);"],
-    ["node.serve", `${code}\nnode.serve`],
-  ],
-  "4": (code) => [[/const total.*\n.*/, code]],
-  "5a": (code) => [[/return \{ offset:.*/, code]],
-  "6a": (code) => [[/if \(current.*\n.*/, code]],
-  "6b": (code, apiCode) => {
-    const [sending = "", receiving = ""] = code.split("// Before node.serve:");
-    return [
-      ["type Node,", "message, type Node,"],
-      ["export", `${apiCode}\nexport`],
-      ['results.push(["w"', `${sending}results.push(["w"`],
-      ["node.serve", `${receiving}\nnode.serve`],
-    ];
-  },
-  "6c": (code, apiCode) => {
-    const [sending = "", receiving = ""] = code.split("// Instead of the old node.on:");
-    return [
-      [/const replicate.*/, apiCode],
-      [/node\.on\(.*?\n {2}\}\);/s, receiving],
-      [/for \(const peer.*/, "writes.push(write);"],
-      ["const results", "const writes: Write[] = [];\nconst results"],
-      ["return { txn", `${sending}return { txn`],
-    ];
-  },
-};
+/** Joins the lines of code and of comments, so that neither indentation nor wrapping matters. */
+function joinLines(text: string): string {
+  return text.replace(/\s*\n\s*(\/\/|\*)?\s*/g, " ");
+}
 
-test.each(STEPS)("the last hint of step $id leads to a node that passes", async (step) => {
-  const { api, solution } = getGuide(step);
-  const code = solution.code ?? "";
-  const listEdits = EDITS_BY_STEP[step.id];
-  if (listEdits === undefined) {
-    // The hint shows only the core of a longer rewrite.
-    const withoutIndentation = (text: string): string => text.replace(/^ +/gm, "");
-    expect(withoutIndentation(getSolution(step))).toContain(withoutIndentation(code));
-    return;
-  }
-  const edited = editStarter(step.id, ...listEdits(code, api.code ?? ""));
-  expect(describeFailure(await runStep(step.id, edited))).toBeNull();
+test.each(STEPS)("a node quotes every step of the terminal's last hint for $id", (step) => {
+  const source = joinLines(followOutline(step));
+  for (const text of getTask(step.id).outline) expect(source).toContain(text);
+});
+
+test.each(STEPS)("a node contains the code of the playground's last hint for $id", (step) => {
+  const source = followGuide(step);
+  const lines = (getGuide(step).solution.code ?? "").split("\n").map((line) => line.trim());
+  for (const line of lines.filter((text) => !text.startsWith("//"))) expect(source).toContain(line);
+});
+
+test.each(STEPS)("each condition of $id has a node that breaks it", (step) => {
+  const broken = listBrokenNodes().filter((node) => node.step === step.id);
+  const conditionIds = listConditions(getPart(step)).map(({ id }) => id);
+  expect(new Set(broken.map(({ condition }) => condition))).toEqual(new Set(conditionIds));
 });

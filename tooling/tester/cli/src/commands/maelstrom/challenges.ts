@@ -56,7 +56,7 @@ export const maelstromChallenges = defineCommand({
     summary: textOption("--summary <file>", "write the table to this file, as Markdown"),
   },
   help: `Examples:
-  glomers maelstrom challenges                    every part that is solved
+  glomers maelstrom challenges                    every part that has a solution
   glomers maelstrom challenges 3d broadcast       one part; all parts of a package
   glomers maelstrom challenges 2 --summary summary.md --json results.json
 
