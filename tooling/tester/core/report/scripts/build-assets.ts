@@ -1,5 +1,7 @@
 /** Bundles the browser scripts and the style sheet into strings, which every document embeds. */
+import { hash } from "node:crypto";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 import { licenceNotices } from "@gossip-glomers/config/licence-notices";
 import { build } from "esbuild";
 import type { Assets } from "../src/html/assets.ts";
@@ -23,8 +25,10 @@ export async function buildAssets(): Promise<Assets> {
   });
   const readOutput = (suffix: string): string =>
     outputFiles.find(({ path }) => path.endsWith(suffix))?.text.trim() ?? "";
+  const pageScript = readOutput("page.js");
   return {
-    pageScript: readOutput("page.js"),
+    packedPageScript: gzipSync(pageScript).toString("base64"),
+    pageScriptHash: hash("sha256", pageScript, "base64"),
     bootstrapScript: readOutput("bootstrap.js"),
     runListScript: readOutput("run-list.js"),
     style: readOutput(".css"),

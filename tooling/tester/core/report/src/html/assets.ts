@@ -1,7 +1,9 @@
 /** The scripts and styles that documents embed. `scripts/build-assets.ts` makes them at build time. */
 export interface Assets {
-  /** The report page. It is embedded compressed, and started by `bootstrapScript`. */
-  readonly pageScript: string;
+  /** The report page's script, gzipped and in base64. `bootstrapScript` unpacks and starts it. */
+  readonly packedPageScript: string;
+  /** The SHA-256 hash of the unpacked script, in base64. */
+  readonly pageScriptHash: string;
   readonly bootstrapScript: string;
   readonly runListScript: string;
   readonly style: string;

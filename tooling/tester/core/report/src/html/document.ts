@@ -9,17 +9,18 @@ export interface DocumentOptions {
   /** HTML, in which the caller has escaped all text. */
   readonly body: string;
   readonly script: string;
-  /** Further scripts that `script` inserts. The policy needs their hashes. */
-  readonly insertedScripts?: readonly string[];
+  /** The SHA-256 hashes, in base64, of further scripts that `script` inserts. */
+  readonly insertedScriptHashes?: readonly string[];
   /** Whether the script may send requests to the server that the document came from. */
   readonly allowsFetch: boolean;
 }
 
 export function renderDocument(options: DocumentOptions): string {
-  const { title, metadata = "", body, script, insertedScripts = [], allowsFetch } = options;
+  const { title, metadata = "", body, script, insertedScriptHashes = [], allowsFetch } = options;
+  const scriptHashes = [hash("sha256", script, "base64"), ...insertedScriptHashes];
   const policy = [
     "default-src 'none'",
-    `script-src ${[script, ...insertedScripts].map(hashScript).join(" ")}`,
+    `script-src ${scriptHashes.map((digest) => `'sha256-${digest}'`).join(" ")}`,
     "style-src 'unsafe-inline'",
     "font-src data:",
   ];
@@ -33,10 +34,6 @@ export function renderDocument(options: DocumentOptions): string {
     `<body>${body}`,
     `<script>${script}</script></body></html>\n`,
   ].join("\n");
-}
-
-function hashScript(script: string): string {
-  return `'sha256-${hash("sha256", script, "base64")}'`;
 }
 
 /** Escapes text for the content of an element, or for an attribute in double quotes. */

@@ -23,7 +23,7 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
     // The script replaces this. Until then, it serves text search and readers without JavaScript.
     `<main id="page"><h1>${escapeHtml(title)}</h1><p>${escapeHtml(because)}</p></main>`,
     `<script type="application/json" id="data">${JSON.stringify(firstScreen).replaceAll("<", "\\u003c")}</script>`,
-    renderCompressedElement("program", gzipSync(assets.pageScript)),
+    renderCompressedElement("program", Buffer.from(assets.packedPageScript, "base64")),
     renderCompressedElement("cases", gzipSync(JSON.stringify(furtherCases))),
     renderCompressedElement("untimed-logs", gzipSync(JSON.stringify(data.logs))),
   ];
@@ -33,7 +33,7 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
     metadata: renderSummaryElement(data.summary),
     body: elements.join("\n"),
     script: assets.bootstrapScript,
-    insertedScripts: [assets.pageScript],
+    insertedScriptHashes: [assets.pageScriptHash],
     allowsFetch: false,
   });
 }
