@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { onTestFinished } from "vitest";
+import { SHORT_RUN_FLAGS } from "./v8-flags.ts";
 
 const BIN = join(import.meta.dirname, "../../dist/bin.js");
 
@@ -38,7 +39,8 @@ export function glomers(folder: string, line: string, variables: Readonly<Record
     ...variables,
   };
   const options = { cwd: folder, env, encoding: "utf8", timeout: 2 * HANG_TIMEOUT_MS } as const;
-  const { status, stdout, stderr } = spawnSync(process.execPath, [BIN, ...line.split(" ")], options);
+  const args = [...SHORT_RUN_FLAGS, BIN, ...line.split(" ")];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
   return { code: status, out: stdout, err: stderr };
 }
 

@@ -2,7 +2,7 @@
  * Vitest's global setup: copies the fixtures to a small project of their own. A program's inputs are its whole
  * package, so inside the CLI's package every `challenges` would read a thousand files.
  *
- * The project has installed copies of our libraries. A linked library counts as the user's source code, so a
+ * The project has installed copies of our packages. A linked package counts as the user's source code, so a
  * command would follow the link and read much of this repository.
  */
 import {
@@ -24,6 +24,7 @@ declare module "vitest" {
   interface ProvidedContext {
     fixturesFolder: string;
     librariesFolder: string;
+    cliFolder: string;
   }
 }
 
@@ -39,6 +40,10 @@ export function setup(project: TestProject): () => void {
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
   const librariesFolder = join(folder, LIBRARY_SCOPE);
   copyLibraries(librariesFolder);
+  // The fixtures must not see this package, because some commands ask whether `glomers` is installed.
+  const cliFolder = join(folder, "node_modules/.cli/glomers");
+  copyPackage(join(import.meta.dirname, "../.."), cliFolder);
+  project.provide("cliFolder", cliFolder);
   project.provide("librariesFolder", librariesFolder);
   project.provide("fixturesFolder", fixturesFolder);
   return () => rmSync(folder, { recursive: true, force: true });
@@ -46,10 +51,13 @@ export function setup(project: TestProject): () => void {
 
 function copyLibraries(folder: string): void {
   for (const name of ["protocol", "kv-client"]) {
-    const source = join(import.meta.dirname, "../..", LIBRARY_SCOPE, name);
-    copyFolder(join(source, "dist"), join(folder, name, "dist"));
-    copyFileSync(join(source, "package.json"), join(folder, name, "package.json"));
+    copyPackage(join(import.meta.dirname, "../..", LIBRARY_SCOPE, name), join(folder, name));
   }
+}
+
+function copyPackage(source: string, target: string): void {
+  copyFolder(join(source, "dist"), join(target, "dist"));
+  copyFileSync(join(source, "package.json"), join(target, "package.json"));
 }
 
 /** Some unpackers of a ZIP drop the execute bits. */

@@ -25,6 +25,7 @@ import { Interruption } from "../../src/terminal/interruption.ts";
 import type {} from "./copy-fixtures.ts";
 
 import { type CliResult, runInProcess } from "./in-process.ts";
+import { SHORT_RUN_FLAGS } from "./v8-flags.ts";
 
 export const bin: string = fileURLToPath(new URL("../../dist/bin.js", import.meta.url));
 
@@ -285,11 +286,16 @@ export function glomersInChild(
 ): Promise<CliResult> {
   return new Promise((resolve, reject) => {
     const options = { cwd: directory, env: { ...environment, ...overrides }, maxBuffer: 2 ** 26 };
-    const child = execFile(process.execPath, [bin, ...args], options, (error, out, err) => {
-      // A numeric code is an exit code. A string, such as ENOENT, means that running the process failed.
-      if (error !== null && typeof error.code === "string") reject(error);
-      else resolve({ code: child.exitCode, out, err });
-    });
+    const child = execFile(
+      process.execPath,
+      [...SHORT_RUN_FLAGS, bin, ...args],
+      options,
+      (error, out, err) => {
+        // A numeric code is an exit code. A string, such as ENOENT, means that running the process failed.
+        if (error !== null && typeof error.code === "string") reject(error);
+        else resolve({ code: child.exitCode, out, err });
+      },
+    );
   });
 }
 

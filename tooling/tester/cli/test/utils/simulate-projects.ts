@@ -3,7 +3,7 @@ import { rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
-import { expect, onTestFinished } from "vitest";
+import { expect, inject, onTestFinished } from "vitest";
 import type { AnyWorkload, SimulateOptions } from "../../src/simulate/api.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { installLibraries, readStoredText } from "./glomers.ts";
@@ -12,7 +12,7 @@ import { installLibraries, readStoredText } from "./glomers.ts";
 export function createLibraryProject(files: Readonly<Record<string, string>>): string {
   const folder = createProject({ "package.json": { type: "module" }, ...files });
   installLibraries(folder);
-  symlinkSync(join(import.meta.dirname, "../.."), join(folder, "node_modules/glomers"));
+  symlinkSync(inject("cliFolder"), join(folder, "node_modules/glomers"));
   return folder;
 }
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { globalSetup, preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
 import { pathWithPython } from "@gossip-glomers/python/testing/python";
 import type { ViteUserConfig } from "vitest/config";
+import { SHORT_RUN_FLAGS } from "./v8-flags.ts";
 
 /** The CLI's source starts its threads and its launcher from the bundle. */
 const BUNDLE_URL = new URL("../../dist/", import.meta.url).href;
@@ -27,6 +28,7 @@ export function configureCliTests(mode: string): ViteUserConfig {
       // Use all cores for long tests, because the CLI has most of them, and they finish last.
       maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
       pool: "forks",
+      execArgv: [...SHORT_RUN_FLAGS, "--min-semi-space-size=32"],
       globalSetup: [globalSetup, join(import.meta.dirname, "copy-fixtures.ts")],
       // Bypass Vitest's transforms for node programs, because `glomers` also imports them untransformed.
       server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
