@@ -186,16 +186,17 @@ it("--list is one screen, with each part's program and pass", async () => {
   expect((await glomers(path, "challenges", "--list")).out).toMatch(/^1 +changed /m);
 });
 
-it.each(["challenges", "test -w unique-ids --time-limit 1", "sweep -w unique-ids --seeds 1"])(
-  "Git ignores the store of %s, but not code that is added to it",
-  async (line) => {
-    const path = createProject({ "echo.mjs": ECHO, "ids.mjs": SAME_ID });
-    git(path, "init");
-    await glomers(path, ...line.split(" "));
-    writeFileSync(join(path, "store/store.go"), "");
-    expect(git(path, "status", "--short", "--untracked-files", "store")).toBe("?? store/store.go\n");
-  },
-);
+it.each([
+  "challenges",
+  "test -w unique-ids --time-limit 1",
+  "sweep -w unique-ids --seeds 1 --time-limit 1 --budget 0",
+])("Git ignores the store of %s, but not code that is added to it", async (line) => {
+  const path = createProject({ "echo.mjs": ECHO, "ids.mjs": SAME_ID });
+  git(path, "init");
+  await glomers(path, ...line.split(" "));
+  writeFileSync(join(path, "store/store.go"), "");
+  expect(git(path, "status", "--short", "--untracked-files", "store")).toBe("?? store/store.go\n");
+});
 
 it("CMake's own files are not offered", async () => {
   const path = createProject({ "echo.cpp": '"echo_ok"', "build/CMakeFiles/compiler_depend.ts": "" });

@@ -2,6 +2,7 @@
 
 import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { exampleNames } from "@gossip-glomers/engine";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -96,7 +97,9 @@ test("failures groups the runs of one model by the operation that was wrong, and
   ]);
 });
 
-test("sweep finds the bug, and shrinks it to a run that fails until the bug is fixed", async () => {
+test("sweep finds the bug, and shrinks it to a run that fails until the bug is fixed", {
+  tags: "nightly",
+}, async () => {
   const path = copyLockWorkload();
   const search = ["--node-counts", "2", "--time-limit", "3", "--max-failures", "1", "--budget", "3600"];
   const { code, out } = await glomers(path, "sweep", ...SERVER, ...search, ...BUG);
@@ -130,7 +133,9 @@ test("a whole program is swept in worker threads, which load the file themselves
   expect((await glomers(copyLockWorkload(), ...sweep, "--node-counts", "2")).code).toBe(1);
 });
 
-test("--watch tests again when the workload changes, and outlives a mistake in it", async () => {
+test("--watch tests again when the workload changes, and outlives a mistake in it", {
+  tags: "nightly",
+}, async () => {
   const path = copyLockWorkload();
   const watch = spawnGlomers(path, ["test", ...SERVER, "--time-limit", "1", "--watch"]);
   onTestFinished(() => watch.kill("SIGKILL"));
@@ -230,16 +235,32 @@ describe("a stored run", () => {
 });
 
 describe("the examples", () => {
-  test.each(exampleNames)("print a source for %s that gives the same history as the name", async (name) => {
-    const { path } = createDirectory();
-    writeFileSync(join(path, "copy.ts"), (await glomers(path, "workloads", name)).out);
-    const histories: string[] = [];
-    for (const workload of [name, "copy.ts"]) {
-      // With --json, a failure is not shrunk.
-      await glomers(path, "test", ...SERVER, "-w", workload, "--time-limit", "2", "--seed", "1", "--json");
-      histories.push(readFileSync(join(path, "store/latest/history.edn"), "utf8"));
-      rmSync(join(path, "store"), { recursive: true });
-    }
-    expect(histories[1]).toBe(histories[0]);
-  });
+  const [firstExample = "", ...otherExamples] = exampleNames;
+
+  test.each([firstExample, ...includeIfNightly(...otherExamples)])(
+    "print a source for %s that gives the same history as the name",
+    async (name) => {
+      const { path } = createDirectory();
+      writeFileSync(join(path, "copy.ts"), (await glomers(path, "workloads", name)).out);
+      const histories: string[] = [];
+      for (const workload of [name, "copy.ts"]) {
+        // With --verbose, a failure is not shrunk.
+        await glomers(
+          path,
+          "test",
+          ...SERVER,
+          "-w",
+          workload,
+          "--time-limit",
+          "2",
+          "--seed",
+          "1",
+          "--verbose",
+        );
+        histories.push(readFileSync(join(path, "store/latest/history.edn"), "utf8"));
+        rmSync(join(path, "store"), { recursive: true });
+      }
+      expect(histories[1]).toBe(histories[0]);
+    },
+  );
 });

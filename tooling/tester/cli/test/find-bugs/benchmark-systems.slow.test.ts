@@ -20,6 +20,8 @@ describe.each(SYSTEMS)("$name", (system) => {
       "--module",
       program,
       "--json",
+      // With --verbose, a failure is not shrunk.
+      "--verbose",
       ...SCRIPT_ARGS,
       ...lines,
     );

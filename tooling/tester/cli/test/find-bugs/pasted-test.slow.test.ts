@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { expect, test } from "vitest";
 import { glomers } from "../utils/glomers.ts";
 import { createLibraryProject } from "../utils/simulate-projects.ts";
@@ -68,7 +69,9 @@ const toArguments = (lines: readonly string[]) => lines.flatMap((line) => ["--at
 
 const FAILED = { status: 1, stdout: expect.stringContaining("SimulationError") };
 
-test("random seeds catch a bug that an edit has moved out of the script's reach", async () => {
+test("random seeds catch a bug that an edit has moved out of the script's reach", {
+  tags: "nightly",
+}, async () => {
   const faults = "--faults kill --aim --nemesis-interval 0.3 --rate 10 --time-limit 3 --final-phase";
   const folder = await pasteTest("node", 5, faults.split(" "));
   expect(runWith(folder, saveAfter(1))).toMatchObject(FAILED);
@@ -83,11 +86,11 @@ test.each([
     "1.049-1.1s kill n0 before write",
     /^0\S*s kill n0 before write$/,
   ],
-  [
+  ...includeIfNightly([
     "in a short window waits for the reply that opens it",
     "1.03-1.1s kill n0",
     /^0\S*s kill n0 after send add_ok$/,
-  ],
+  ]),
 ])("a kill %s", async (_, kill, shrunkKill) => {
   const unfired = "1.5s kill n0 after send ad_ok";
   const folder = await pasteTest("node", 50, toArguments(["1s n0 add 4", kill, unfired, "2s n0 read"]));
@@ -103,7 +106,7 @@ test("a kill whose timing does not matter waits for no event", async () => {
   expect(readScript(folder)).toContainEqual(expect.stringMatching(/kill n0$/));
 });
 
-test("Vitest relates the test to the module's imports", async () => {
+test("Vitest relates the test to the module's imports", { tags: "nightly" }, async () => {
   const folder = await pasteTest(
     "vitest",
     50,
@@ -120,7 +123,7 @@ test("a run with an unfired fault has no verdict, also when it is stored", async
   const line = "0.5-0.6s kill n0 after send ad_ok";
   const live = await glomers(folder, "test", ...COUNTER, "--time-limit", "2", "--at", line);
   expect(live).toMatchObject({ code: 2, out: expect.stringContaining(line) });
-  expect(await readFindings(folder)).toMatchObject([{ kind: "unfired-fault", severity: "warning" }]);
+  expect(await readFindings(folder)).toMatchObject([{ kind: "unfired-fault", severity: "error" }]);
   expect(readFileSync(join(folder, "store/latest/page.html"), "utf8")).toContain(line);
 });
 

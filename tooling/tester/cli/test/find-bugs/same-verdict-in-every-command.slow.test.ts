@@ -1,6 +1,7 @@
 /** A mistake that one command proves fails the node in all of them, and an untested fault passes in none. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { describe, expect, test } from "vitest";
 import type { SimulateOptions } from "../../src/simulate/api.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
@@ -47,16 +48,18 @@ function simulateForCode(folder: string, options: SimulateOptions): Promise<numb
 
 describe.each([
   ["is correct", writeProgram(""), exitCode.valid],
-  ["omits the code of a timeout", writeProgram('reply.type = "error";'), exitCode.valid],
   ["adds a field to a reply", writeProgram("reply.debug = true;"), exitCode.invalid],
-  ["sends a string as in_reply_to", writeProgram('reply.in_reply_to += "";'), exitCode.invalid],
-  [
-    "sends a string as an error code",
-    writeProgram('reply.type = "error"; reply.code = "13";'),
-    exitCode.invalid,
-  ],
-  ["logs a data race", writeProgram(`console.error("${RACE}");`), exitCode.invalid],
   ["fails an assertion", writeEchoServer("assert(++count !== 2);", ASSERT), exitCode.invalid],
+  ...includeIfNightly(
+    ["omits the code of a timeout", writeProgram('reply.type = "error";'), exitCode.valid],
+    ["sends a string as in_reply_to", writeProgram('reply.in_reply_to += "";'), exitCode.invalid],
+    [
+      "sends a string as an error code",
+      writeProgram('reply.type = "error"; reply.code = "13";'),
+      exitCode.invalid,
+    ],
+    ["logs a data race", writeProgram(`console.error("${RACE}");`), exitCode.invalid],
+  ),
 ])("a node that %s", (_, source, code) => {
   test(`gets the exit code ${code} from every command`, async () => {
     const folder = createLibraryProject({ "node.js": source });
@@ -100,14 +103,16 @@ const STORE: Task = {
 
 test.each<[part: string, mistake: string, task: Task]>([
   ["4", "none", COUNTER],
-  ["4", "sends-once", COUNTER],
-  ["4", "refuses-adds", COUNTER],
   ["4", "stops-answering", COUNTER],
-  ["5a", "none", LOG],
-  ["5a", "keeps-first-commit", LOG],
-  ["6c", "none", STORE],
-  ["6c", "never-replicates", STORE],
-  ["6c", "sends-once", STORE],
+  ...includeIfNightly(
+    ["4", "sends-once", COUNTER],
+    ["4", "refuses-adds", COUNTER],
+    ["5a", "none", LOG],
+    ["5a", "keeps-first-commit", LOG],
+    ["6c", "none", STORE],
+    ["6c", "never-replicates", STORE],
+    ["6c", "sends-once", STORE],
+  ),
 ])("every command agrees on a node for %s with the mistake %s", async (part, mistake, task) => {
   const { workload, nodes, options = "", operations = [] } = task;
   const source = readFileSync(fixture("nodes-with-mistakes.mjs"), "utf8");
@@ -119,9 +124,9 @@ test.each<[part: string, mistake: string, task: Task]>([
   const partition = nodes > 1 ? ["--at", "2s cut n0"] : [];
 
   const codes = {
-    // With --json, a failure is not shrunk.
+    // With --verbose, a failure is not shrunk.
     test: await run(
-      `test ${subject} --node-count ${nodes} --time-limit 4 --rate 50 --seed 1 --json`,
+      `test ${subject} --node-count ${nodes} --time-limit 4 --rate 50 --seed 1 --json --verbose`,
       ...partition,
     ),
     check: await run("check store/latest"),
@@ -132,7 +137,7 @@ test.each<[part: string, mistake: string, task: Task]>([
       `explore ${subject} --node-count ${nodes} --steps 3`,
       ...operations.flatMap((line) => ["--at", line]),
     ),
-    challenges: await run(`challenges ${part} --module node.js --virtual --seed 1 --json`),
+    challenges: await run(`challenges ${part} --module node.js --virtual --seed 1 --json --verbose`),
     simulate: await simulateForCode(folder, { workload, nodes, faults, options, seeds: 3, timeLimit: 4 }),
   };
   const expected = mistake === "none" ? exitCode.valid : exitCode.invalid;

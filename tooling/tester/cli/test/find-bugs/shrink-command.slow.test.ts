@@ -23,7 +23,7 @@ describe("shrinking", () => {
   it("stores the run with its replay command and a failing regression test", async () => {
     const { path } = createDirectory();
     const sweep = ["sweep", "-w", "broadcast", "--module", fixture("send-once.mjs"), "--max-failures", "1"];
-    await glomers(path, ...sweep, "--budget", "0");
+    await glomers(path, ...sweep, "--node-counts", "2", "--time-limit", "1", "--budget", "0", "--jobs", "1");
     const { code, out, err } = await glomers(path, "shrink", "store/latest");
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     const [, file = ""] = /: node (.*)$/m.exec(out) ?? [];

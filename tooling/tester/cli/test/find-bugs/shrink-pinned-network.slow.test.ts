@@ -1,4 +1,6 @@
 /** The shrinker pins the network, so that an edit does not change the fates of other messages. */
+
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { parseTestArguments, type TestOptions, toTestArguments } from "@gossip-glomers/engine";
 import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
 import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
@@ -82,18 +84,21 @@ const faultFlags = fc
     [`--latency ${latency} --latency-dist ${distribution}`, order, `--faults ${faults}`, ...others].join(" "),
   );
 
-test("for any seed and faults, the pinned run has the history of its original", async () => {
-  const property = fc.property(faultFlags, fc.nat(), async (flags, seed) => {
-    const original = await runRegister(`--rate 50 --time-limit 2 --nemesis-interval 0.4 ${flags}`, seed);
-    const run = getRun(original.outcome);
-    expect((await rerun(original, pinDraws(run, original.options))).events).toEqual(run.events);
-    // Compare only up to the time limit. The original's main phase ends there, but the script's ends at its
-    // last line.
-    const scripted = await rerun(original, pinDraws(run, toScript(original)));
-    expect(describeHistory(scripted, 2e9)).toEqual(describeHistory(run, 2e9));
-  });
-  await fc.assert(property, { numRuns: 60, endOnFailure: true });
-});
+test.each([12, ...includeIfNightly(60)])(
+  "for %i seeds and faults, the pinned run has the history of its original",
+  async (numRuns) => {
+    const property = fc.property(faultFlags, fc.nat(), async (flags, seed) => {
+      const original = await runRegister(`--rate 50 --time-limit 2 --nemesis-interval 0.4 ${flags}`, seed);
+      const run = getRun(original.outcome);
+      expect((await rerun(original, pinDraws(run, original.options))).events).toEqual(run.events);
+      // Compare only up to the time limit. The original's main phase ends there, but the script's ends at its
+      // last line.
+      const scripted = await rerun(original, pinDraws(run, toScript(original)));
+      expect(describeHistory(scripted, 2e9)).toEqual(describeHistory(run, 2e9));
+    });
+    await fc.assert(property, { numRuns, endOnFailure: true });
+  },
+);
 
 test("with pinned arrivals, writes complete at the same times after concurrent reads are removed", async () => {
   const original = await runRegister("--rate 100 --time-limit 1 --latency 10 --latency-dist uniform", 1);
@@ -117,7 +122,9 @@ test("on a pinned network, a kill does not move to a later operation when its ow
   expect(listFaults(await rerun(original, withoutFirst))).toEqual([]);
 });
 
-test("a race under random latency and loss shrinks to a command with a few operations", async () => {
+test("a race under random latency and loss shrinks to a command with a few operations", {
+  tags: "nightly",
+}, async () => {
   const found = await runRegister(
     "--rate 100 --time-limit 25 --latency 10 --latency-dist uniform --loss 0.15",
     1,

@@ -2,6 +2,7 @@
 
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import {
@@ -207,7 +208,7 @@ describe("failures", () => {
 
   it.each([
     ["without shrinking", "0"],
-    ["and does not count a shrunk run again", "3600"],
+    ...includeIfNightly(["and does not count a shrunk run again", "3600"]),
   ])("lists every failing seed of a sweep, %s", async (_, budget) => {
     const { path } = createDirectory();
     const swept = await sweep(

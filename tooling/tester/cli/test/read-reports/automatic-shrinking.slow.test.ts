@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
 import { readTitle } from "@gossip-glomers/report/html";
@@ -28,7 +29,7 @@ afterAll(() => directory.remove());
 
 const latest = (...path: readonly string[]): string => join(directory.path, "store", "latest", ...path);
 
-test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
+test.each([[["test", ...COUNTER]], ...includeIfNightly([["challenges", "4", ...PROGRAM]])])(
   "%j shows the two adds that conflict, and keeps the original run",
   async (args) => {
     const { code, out } = await glomersAtHeight(10, directory.path, ...args);
@@ -46,7 +47,7 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
     // The report is taller than the terminal, so the headline is repeated beneath it.
     expect(out.lastIndexOf(headline)).toBeGreaterThan(out.indexOf(headline));
     expect(readTitle(readFileSync(latest("page.html"), "utf8"))).toContain(headline);
-    expect((await glomers(directory.path, "check", "store/latest")).out).not.toContain(headline);
+    expect((await glomers(directory.path, "check", "store/latest")).out).toContain(headline);
     // `check` has written the page anew.
     expect(readFileSync(latest("page.html"), "utf8")).toContain(describeShrunkRun({ header }));
     expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toContain(
@@ -55,7 +56,7 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
   },
 );
 
-test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
+test.each([[["challenges", "4", ...PROGRAM]], ...includeIfNightly([["test", ...COUNTER]])])(
   "Ctrl-C while %j shrinks is an interruption, and still explains and stores the original run",
   async (args) => {
     const { code, out } = await glomersInterruptedAt(SHRINKING, directory.path, ...args);

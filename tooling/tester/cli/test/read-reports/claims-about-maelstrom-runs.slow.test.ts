@@ -8,6 +8,7 @@
  */
 
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { chooseDecoder, STORIES, verifyFindings } from "@gossip-glomers/diagnostics/testing/proofs";
@@ -80,6 +81,11 @@ test.each(listFolder(STORIES))("all claims hold about the recorded run %s", (nam
   verifyReducedRun(header.workload, events);
 });
 
+test("the recorded runs yield enough claims to be a real check", () => {
+  expect(verifiedCounts.failures).toBeGreaterThan(40);
+  expect(verifiedCounts.proofs).toBeGreaterThan(40);
+});
+
 /** Each thread of Maelstrom writes one file of the journal, and a shared store may lack any of them. */
 describe.each<[string, (event: TraceEvent) => boolean]>([
   ["what n0 sent", (event) => event.kind !== "send" || event.src !== "n0"],
@@ -104,30 +110,35 @@ describe.each<[string, (event: TraceEvent) => boolean]>([
   });
 });
 
-test.each(FAULTY_NODES)("all claims hold about a $workload node that $bug", async ({ workload, server }) => {
-  for (const seed of SEEDS) {
-    const events = await simulate({ kind: "function", server }, `-w ${workload} ${PARTITIONS}`, seed);
-    verifyReducedRun(workload, events);
-  }
-});
-
-test.each(["timer", "one-timer", "quiet-timer", "request", "peer", "unknown-variant", "no-handler"])(
-  "all claims hold about a node that exits: %s",
-  async (cause) => {
-    const file = fixture("exits-midway.mjs");
-    const subject = await resolveSubject({ kind: "module", file, args: [cause] }, import.meta.dirname);
-    if (subject.kind === "module") onTestFinished(() => subject.pool.takeIdleWorker()?.end());
+test.each(FAULTY_NODES)(
+  "all claims hold about a $workload node that $bug",
+  { tags: "nightly" },
+  async ({ workload, server }) => {
     for (const seed of SEEDS) {
-      verifyReducedRun("broadcast", await simulate(subject, `-w broadcast ${PARTITIONS}`, seed));
-      const [crash, ...others] = verifyReducedRun("broadcast", await simulate(subject, "-w broadcast", seed));
-      expect(crash?.kind).toBe("maelstrom-crashed");
-      expect(others.map(({ kind }) => kind)).not.toContain("verdicts-differ");
-      if (cause === "no-handler") expect(crash?.story.steps).not.toEqual([]);
+      const events = await simulate({ kind: "function", server }, `-w ${workload} ${PARTITIONS}`, seed);
+      verifyReducedRun(workload, events);
     }
   },
 );
 
-test("the runs above yield enough claims to be a real check", () => {
+test.each([
+  "request",
+  "no-handler",
+  ...includeIfNightly("timer", "one-timer", "quiet-timer", "peer", "unknown-variant"),
+])("all claims hold about a node that exits: %s", async (cause) => {
+  const file = fixture("exits-midway.mjs");
+  const subject = await resolveSubject({ kind: "module", file, args: [cause] }, import.meta.dirname);
+  if (subject.kind === "module") onTestFinished(() => subject.pool.takeIdleWorker()?.end());
+  for (const seed of SEEDS) {
+    verifyReducedRun("broadcast", await simulate(subject, `-w broadcast ${PARTITIONS}`, seed));
+    const [crash, ...others] = verifyReducedRun("broadcast", await simulate(subject, "-w broadcast", seed));
+    expect(crash?.kind).toBe("maelstrom-crashed");
+    expect(others.map(({ kind }) => kind)).not.toContain("verdicts-differ");
+    if (cause === "no-handler") expect(crash?.story.steps).not.toEqual([]);
+  }
+});
+
+test("the runs above yield enough claims to be a real check", { tags: "nightly" }, () => {
   expect(verifiedCounts.failures).toBeGreaterThan(200);
   expect(verifiedCounts.proofs).toBeGreaterThan(200);
   expect(verifiedCounts.drops).toBeGreaterThan(1_000);

@@ -1,6 +1,7 @@
 /** A listing shows concurrent code as it ran, and explains how one handler interfered with another. */
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import { findPythonOrWarn } from "@gossip-glomers/python/testing/python";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
@@ -45,12 +46,14 @@ async function report(file: string, args: readonly string[], edit = (source: str
 describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
   test.for([
     ["clear-outbox.ts", "3b", "await node.rpc", "outbox.add", "outbox.clear()"],
-    ["saved-counter.ts", "2", "await kv.write", "counter += 1", "counter = reached + 1"],
-    ["shared-result.ts", "6b", "await tellPeers", "done = apply", "return { txn: done"],
     ["lazy_log.py", "5a", "await restore", "logs[key].append", "logs[key] = [] (was ["],
-    ["late_dedupe.py", "4", "await seq_kv.write", "applied.add", "applied.add"],
-    ["acked-length.go", "3c", "news := own", "own = append", "acked[peer] = len(own)"],
-    ["stale-counts.go", "4", "range counts", "+= body.Delta", "counts = next"],
+    ...includeIfNightly(
+      ["saved-counter.ts", "2", "await kv.write", "counter += 1", "counter = reached + 1"],
+      ["shared-result.ts", "6b", "await tellPeers", "done = apply", "return { txn: done"],
+      ["late_dedupe.py", "4", "await seq_kv.write", "applied.add", "applied.add"],
+      ["acked-length.go", "3c", "news := own", "own = append", "acked[peer] = len(own)"],
+      ["stale-counts.go", "4", "range counts", "+= body.Delta", "counts = next"],
+    ),
   ] as const)(
     "is listed in order, and marked, in %s",
     async ([file, part, before, change, misuse], { skip }) => {
@@ -83,8 +86,22 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
 
   test.each([
     ["challenges", "4"],
-    ["challenges", "4", "--verbose"],
-    ["test", "-w", "g-counter", "--node-count", "3", "--time-limit", "5", "--rate", "100", "--latency", "10"],
+    ...includeIfNightly(
+      ["challenges", "4", "--verbose"],
+      [
+        "test",
+        "-w",
+        "g-counter",
+        "--node-count",
+        "3",
+        "--time-limit",
+        "5",
+        "--rate",
+        "100",
+        "--latency",
+        "10",
+      ],
+    ),
   ])("is named in the cause of `%s`, in its repetition, on the page, and by `check`", async (...args) => {
     const { out, folder } = await report("unsaved-adds.mjs", args);
     const findLines = (text: string) => {
@@ -130,13 +147,17 @@ serve({
     expect(listing).toContain("Math.min");
   });
 
-  test.skipIf(!hasGo)("is listed although a key's call creates the map that it indexes", async () => {
-    const lazy =
-      "var p *struct{ m map[int]int }\nf := func() int { p = &struct{ m map[int]int }{map[int]int{}}; return 0 }\np.m[f()] = 1\n";
-    // The add arrives while the first tick waits for n1.
-    const args = ["test", ...script("g-counter", 2, "0.35s n0 add 3"), "--latency", "90"];
-    await report("stale-counts.go", args, (source) => source.replace("n.Run()", `${lazy}n.Run()`));
-  });
+  test.skipIf(!hasGo)(
+    "is listed although a key's call creates the map that it indexes",
+    { tags: "nightly" },
+    async () => {
+      const lazy =
+        "var p *struct{ m map[int]int }\nf := func() int { p = &struct{ m map[int]int }{map[int]int{}}; return 0 }\np.m[f()] = 1\n";
+      // The add arrives while the first tick waits for n1.
+      const args = ["test", ...script("g-counter", 2, "0.35s n0 add 3"), "--latency", "90"];
+      await report("stale-counts.go", args, (source) => source.replace("n.Run()", `${lazy}n.Run()`));
+    },
+  );
 
   test("is shown on the node that the cause names, and loses an add other than 0", async () => {
     const { out, rows } = await report("unsaved-adds.mjs", ["challenges", "4"]);
@@ -154,7 +175,9 @@ serve({
     expect(out).not.toContain("▲");
   });
 
-  test("on a cache is neither marked nor the cause, if a service rejected the handler's cas", async () => {
+  test("on a cache is neither marked nor the cause, if a service rejected the handler's cas", {
+    tags: "nightly",
+  }, async () => {
     const { out, marked } = await report("harmless-hint.mjs", ["challenges", "5a"], (source) =>
       source.replace(/write\((.*), msg\)/, "cas($1, null, msg, { createIfNotExists: true }).catch(() => {})"),
     );
@@ -162,7 +185,9 @@ serve({
     expect(out).not.toContain("changed the same state");
   });
 
-  test("on a cache is not the cause if only a cas on another key follows the rejected one", async () => {
+  test("on a cache is not the cause if only a cas on another key follows the rejected one", {
+    tags: "nightly",
+  }, async () => {
     const rejected = "cas($1, null, msg, { createIfNotExists: true }).catch(() => {})";
     const unrelated = 'await linKv.cas("used", true, true, { createIfNotExists: true })';
     const { out } = await report("harmless-hint.mjs", ["challenges", "5a"], (source) =>
@@ -171,12 +196,16 @@ serve({
     expect(out).not.toContain("changed the same state");
   });
 
-  test("is still marked if the handler's rejected cas succeeded on a retry", async () => {
+  test("is still marked if the handler's rejected cas succeeded on a retry", {
+    tags: "nightly",
+  }, async () => {
     const { out, marked } = await report("retried-cas.mjs", ["challenges", "4"]);
     expect(marked, out).toEqual([expect.stringContaining("pending = 0")]);
   });
 
-  test("in an earlier pass of a loop does not hide the pass that sent the marked message", async () => {
+  test("in an earlier pass of a loop does not hide the pass that sent the marked message", {
+    tags: "nightly",
+  }, async () => {
     const args = "test -w g-counter --node-count 2 --concurrency 4n --rate 100 --latency 20 --time-limit 3";
     const { out, listing } = await report("capped-batch.mjs", args.split(" "));
     const [, from, to] = /^▶.* from (\d+) to\s[\s│]*(\d+)/m.exec(out) ?? [];
@@ -266,6 +295,7 @@ test("the compiler's helpers are not listed", async () => {
 
 test.skipIf(!hasPython)(
   "a send helper that runs as a task is not marked in place of its caller",
+  { tags: "nightly" },
   async () => {
     const { out, rows, marked } = await report("gathered_sends.py", ["challenges", "3c"]);
     expect(marked).toEqual([expect.stringContaining("asyncio.gather")]);
@@ -273,12 +303,16 @@ test.skipIf(!hasPython)(
   },
 );
 
-test.skipIf(!hasPython)("a caught exception is marked, and repeated on the last screen", async () => {
-  const { out, marked } = await report("caught_exception.py", ["challenges", "5a"]);
-  expect(marked).toEqual([expect.stringContaining("len(entries)")]);
-  expect(out.slice(out.lastIndexOf("✗ 5a"))).toMatch(/TypeError.*main\.py:13/s);
-  expect(out.lastIndexOf("✗ 5a")).toBeGreaterThan(out.indexOf("len(entries)"));
-});
+test.skipIf(!hasPython)(
+  "a caught exception is marked, and repeated on the last screen",
+  { tags: "nightly" },
+  async () => {
+    const { out, marked } = await report("caught_exception.py", ["challenges", "5a"]);
+    expect(marked).toEqual([expect.stringContaining("len(entries)")]);
+    expect(out.slice(out.lastIndexOf("✗ 5a"))).toMatch(/TypeError.*main\.py:13/s);
+    expect(out.lastIndexOf("✗ 5a")).toBeGreaterThan(out.indexOf("len(entries)"));
+  },
+);
 
 test("a long report ends with the marked line that has a note, in place of a bare verdict", async () => {
   const { out } = await report("clear-outbox.ts", ["challenges", "3c"], (source) =>

@@ -5,6 +5,7 @@
 
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { readTrace } from "@gossip-glomers/trace/store";
@@ -53,7 +54,7 @@ function findMarkedLine(screen: string): number {
   return Number(/^▶ +server\.mjs:(\d+)/m.exec(screen)?.[1]);
 }
 
-describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
+describe.each(["server.mjs", ...includeIfNightly("bin.mjs")])("as %s", (form) => {
   async function run(mistake: Mistake, nodeCount = 2, ...flags: string[]) {
     const project = createServerProject(mistake);
     const options = `-w broadcast --module ${form} --node-count ${nodeCount} --time-limit 2 --seed 1`;

@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { countConversation, phrase, render } from "@gossip-glomers/diagnostics";
 import { describeMixedRow } from "@gossip-glomers/report/terminal";
 import { runOfEvents } from "@gossip-glomers/trace";
@@ -28,21 +29,24 @@ async function report(mode: string, options: string, script: readonly string[] =
   return { path, out };
 }
 
-test.each(["null", "zero", "absent"])("a message is a request if its in_reply_to is %s", async (style) => {
-  expect((await report(`ignores-all ${style}`, COUNTER)).out).toMatch(
-    /bump +node → node +\d+ +none|\d+ "bump" \(node → node\)/,
-  );
-  const { out } = await report(`reuses-ids ${style}`, "-w broadcast --node-count 4", LOST_BROADCAST);
-  const reuse = { node: "n0", msgId: 1, count: 3, messageId: ANY_NUMBER };
-  expect(out).toMatch(toPattern(phrase("detail-msg-id-reused", reuse)));
-  expect(out).toMatch(/\bn2 .*\bn0 "share_ok"/);
-  const groups = [{ type: ANY_WORD, count: ANY_NUMBER, links: [ANY_WORD] }];
-  const [lossLabel = ""] = render(
-    phrase("detail-touched-messages", { kind: "lost", groups, maxAge: 0 }),
-  ).split(":");
-  expect(out).not.toContain(lossLabel);
-  expect(out).not.toMatch(toPattern(phrase("passes-without-faults", { faults: ["partition"] })));
-});
+test.each(["zero", ...includeIfNightly("null", "absent")])(
+  "a message is a request if its in_reply_to is %s",
+  async (style) => {
+    expect((await report(`ignores-all ${style}`, COUNTER)).out).toMatch(
+      /bump +node → node +\d+ +none|\d+ "bump" \(node → node\)/,
+    );
+    const { out } = await report(`reuses-ids ${style}`, "-w broadcast --node-count 4", LOST_BROADCAST);
+    const reuse = { node: "n0", msgId: 1, count: 3, messageId: ANY_NUMBER };
+    expect(out).toMatch(toPattern(phrase("detail-msg-id-reused", reuse)));
+    expect(out).toMatch(/\bn2 .*\bn0 "share_ok"/);
+    const groups = [{ type: ANY_WORD, count: ANY_NUMBER, links: [ANY_WORD] }];
+    const [lossLabel = ""] = render(
+      phrase("detail-touched-messages", { kind: "lost", groups, maxAge: 0 }),
+    ).split(":");
+    expect(out).not.toContain(lossLabel);
+    expect(out).not.toMatch(toPattern(phrase("passes-without-faults", { faults: ["partition"] })));
+  },
+);
 
 test.each([
   ["refuses-some", "refused", { refused: new Map([["11", expect.any(Number)]]), ignored: 0 }],

@@ -79,7 +79,7 @@ describe.skipIf(!hasBrowser)("the first screen", () => {
     },
   );
 
-  test("starts with the propagation chart if a latency limit was missed", async () => {
+  test("starts with the propagation chart if a latency limit was missed", { tags: "nightly" }, async () => {
     const { page } = await openFailure("3d --maelstrom-compat", `setTimeout(() => { ${SHARE} }, 700);`);
     const chart = await measure(page.locator(".way"));
     expect(chart.top).toBeLessThan(LAPTOP.height / 2);

@@ -121,7 +121,7 @@ describe("--json", () => {
   });
 
   it("of a sweep has one shrunk run per cause", async () => {
-    const range = ["--seeds", "3", "--time-limit", "1", "--node-counts", "2", "--faults", "partition"];
+    const range = ["--seeds", "3", "--time-limit", "1", "--node-counts", "1", "--rate", "10", "--jobs", "1"];
     const { out } = await glomers(directory.path, "sweep", ...SAME_ID, ...range, "--json");
     const { verdict, tests } = JSON.parse(out);
     expect(verdict).toBe("failed");

@@ -1,5 +1,6 @@
 /** The lines of JavaScript that a report lists for a lost value. */
 
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { describeExecution, describeFact } from "@gossip-glomers/report/terminal";
 import { parseTrace } from "@gossip-glomers/trace";
@@ -27,19 +28,21 @@ const findWrongReply = (out: string): string | undefined =>
 
 testMistakes([
   { file: "overwrites.mjs", mistake: "overwrite", args: ADDS_AT_TWO_NODES, note: "→ lin-kv write" },
-  { file: "merges.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4" },
   { file: "shares.mjs", mistake: "drop", args: DESCENDING, note: "value = 4" },
-  { file: "shares.mjs", mistake: "give-up", args: CUT_OFF, note: '"timeout"' },
   { file: "retries-late.mjs", mistake: "give-up", args: CUT_OFF, note: describeTimer("n1", 2.1e9) },
-  { file: "retries-twice.mjs", mistake: "give-up", args: CUT_OFF_LONG, note: "tries = 1" },
-  { file: "miscounts.mjs", mistake: "miscount", args: TWO_ADDS, note: '{"value":2}' },
   { file: "server.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4 (" },
+  ...includeIfNightly(
+    { file: "merges.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4" },
+    { file: "shares.mjs", mistake: "give-up", args: CUT_OFF, note: '"timeout"' },
+    { file: "retries-twice.mjs", mistake: "give-up", args: CUT_OFF_LONG, note: "tries = 1" },
+    { file: "miscounts.mjs", mistake: "miscount", args: TWO_ADDS, note: '{"value":2}' },
+  ),
 ]);
 
 test.each([
   ["merges.mjs", "process.exit(3)"],
   ["merges.mjs", "total += 1"],
-  ["server.mjs", "process.exit(3)"],
+  ...includeIfNightly(["server.mjs", "process.exit(3)"]),
 ])("%s keeps its verdict if only its recording runs %s", async (file, statement) => {
   const sabotage = (source: string) =>
     source.replace("let total = 0;", `$& if (typeof $glomers === "object") ${statement};`);

@@ -62,7 +62,7 @@ test("a throw in a timer is put down to no message", async () => {
   expect(events.find(({ kind }) => kind === "fault")).toMatchObject({ fault: { timer } });
 });
 
-test("a timer that remembers its call keeps no earlier timer alive", async () => {
+test("a timer that remembers its call keeps no earlier timer alive", { tags: "nightly" }, async () => {
   const tick = "(function tick(batch) { setTimeout(tick, 20, Array(200_000).fill(0)); })();";
   const { path } = writeFiles({ "main.mjs": echoNode(tick) });
   const limit = { GLOMERS_MEMORY_MB: "100" };

@@ -1,6 +1,7 @@
 /** Plants a bug at each stage of a value's path. The report must show the buggy line. */
 
 import { readFileSync } from "node:fs";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test, vi } from "vitest";
 import * as challengeReports from "../../src/challenges/run/render-failure.ts";
@@ -138,25 +139,29 @@ function collectWideReports(): readonly string[] {
   return reports;
 }
 
-test.each([
-  ["the setup", "gossip", "peer !== self.id", 'peer !== "n2"'],
+type PlantedBug = [stage: string, program: keyof typeof PROGRAMS, correct: string, wrong: string];
+
+test.each<PlantedBug>([
   ["the handler of the write", "gossip", "outbox.push(message)", "outbox.unshift(message)"],
-  ["a helper that keeps a timer idle", "gossip", "link.acked < link", "link.acked > link"],
   ["a timer's message", "gossip", "slice(link.acked)", "slice(link.acked + 1)"],
   ["the receiver's condition", "gossip", "seen.has(value)", "seen.size > 1"],
-  ["the sender of an acknowledgement", "gossip", "count: body.end", "count: body.end + 1"],
-  [
-    "the handler of an acknowledgement",
-    "gossip",
-    "Math.max(link.acked, body.count)",
-    "link.acked + body.count",
-  ],
   ["the read", "gossip", "[...seen]", "[...seen].slice(1)"],
   ["a leader's reply to a write", "log", "length - 1", "length"],
   ["a write to a service", "counter", "from + request.body.delta", "from + 1"],
-  ["the handling of an error", "counter", "return 0", "return 1"],
-  ["a replica's store", "replicas", "Number(key)", "key"],
-] as const)("the screen lists a bug in %s, and fits 80 columns", async (_, program, correct, wrong) => {
+  ...includeIfNightly<PlantedBug>(
+    ["the setup", "gossip", "peer !== self.id", 'peer !== "n2"'],
+    ["a helper that keeps a timer idle", "gossip", "link.acked < link", "link.acked > link"],
+    ["the sender of an acknowledgement", "gossip", "count: body.end", "count: body.end + 1"],
+    [
+      "the handler of an acknowledgement",
+      "gossip",
+      "Math.max(link.acked, body.count)",
+      "link.acked + body.count",
+    ],
+    ["the handling of an error", "counter", "return 0", "return 1"],
+    ["a replica's store", "replicas", "Number(key)", "key"],
+  ),
+])("the screen lists a bug in %s, and fits 80 columns", async (_, program, correct, wrong) => {
   const { source, args } = PROGRAMS[program];
   const line = source.split("\n").findIndex((text) => text.includes(correct)) + 1;
   const folder = createProject({

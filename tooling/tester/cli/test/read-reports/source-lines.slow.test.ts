@@ -1,6 +1,7 @@
 /** A report must cite the user's source lines, even though most runs capture no stack traces. */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { broadcast, message, type Node } from "@gossip-glomers/protocol";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import type { RunCode } from "@gossip-glomers/trace";
@@ -102,32 +103,32 @@ export function server(node) {
   node.serve(uniqueIds, { generate: () => ({ id: nextId() }) });
 }`;
 
-describe.each([
-  ["program", ID_PROGRAM],
-  ["server module", ID_SERVER],
-])("for a %s in a workspace, the listing", (_, source) => {
-  test.each([
-    ["shows a sibling package", "counter", true],
-    ["omits an installed package", "node_modules/counter", false],
-  ])("%s", async (_title, folder, isShown) => {
-    const directory = writeModule(
-      "packages/app/node.js",
-      `import { nextId } from "../${folder}/index.js";\n${source}`,
-    );
-    writeFiles(join(directory.path, "packages"), {
-      "app/package.json": '{ "name": "app", "type": "module" }',
-      [`${folder}/package.json`]: '{ "name": "counter", "type": "module" }',
-      [`${folder}/index.js`]: WRAPPING_COUNTER,
+describe.each([["program", ID_PROGRAM], ...includeIfNightly(["server module", ID_SERVER])])(
+  "for a %s in a workspace, the listing",
+  (_, source) => {
+    test.each([
+      ["shows a sibling package", "counter", true],
+      ["omits an installed package", "node_modules/counter", false],
+    ])("%s", async (_title, folder, isShown) => {
+      const directory = writeModule(
+        "packages/app/node.js",
+        `import { nextId } from "../${folder}/index.js";\n${source}`,
+      );
+      writeFiles(join(directory.path, "packages"), {
+        "app/package.json": '{ "name": "app", "type": "module" }',
+        [`${folder}/package.json`]: '{ "name": "counter", "type": "module" }',
+        [`${folder}/index.js`]: WRAPPING_COUNTER,
+      });
+      const args = "-w unique-ids --module packages/app/node.js --node-count 1 --time-limit 2 --seed 1";
+      const { code, out } = await glomers(directory.path, "test", ...args.split(" "));
+      expect(code, out).toBe(1);
+      expect(out.includes("count = (count + 1) % 3;"), out).toBe(isShown);
+      const { sources }: RunCode = JSON.parse(directory.readCurrentRun("code.json"));
+      const expected = ["packages/app/node.js", ...(isShown ? ["packages/counter/index.js"] : [])];
+      expect(sources.map(({ file }) => file).sort()).toEqual(expected);
     });
-    const args = "-w unique-ids --module packages/app/node.js --node-count 1 --time-limit 2 --seed 1";
-    const { code, out } = await glomers(directory.path, "test", ...args.split(" "));
-    expect(code, out).toBe(1);
-    expect(out.includes("count = (count + 1) % 3;"), out).toBe(isShown);
-    const { sources }: RunCode = JSON.parse(directory.readCurrentRun("code.json"));
-    const expected = ["packages/app/node.js", ...(isShown ? ["packages/counter/index.js"] : [])];
-    expect(sources.map(({ file }) => file).sort()).toEqual(expected);
-  });
-});
+  },
+);
 
 test("a bundle without a source map gets no lines", async () => {
   const directory = writeModule("dist/index.js", COUNTER);

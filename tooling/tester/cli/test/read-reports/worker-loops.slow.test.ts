@@ -42,11 +42,15 @@ test("the turn that dropped a value after a timeout is listed whole", async () =
   expect(passages, out).toContainEqual(DROPPING_TURN);
 });
 
-test.skipIf(!hasPython)("in Python, the dropping turn is listed whole, with the queued item", async () => {
-  const { out, passages } = await report("queue_worker.py", ["challenges", "3c"]);
-  expect(passages, out).toContainEqual(DROPPING_TURN);
-  expect(passages.join("\n"), out).toMatch(/put_nowait\(first\).*first = 9/);
-});
+test.skipIf(!hasPython)(
+  "in Python, the dropping turn is listed whole, with the queued item",
+  { tags: "nightly" },
+  async () => {
+    const { out, passages } = await report("queue_worker.py", ["challenges", "3c"]);
+    expect(passages, out).toContainEqual(DROPPING_TURN);
+    expect(passages.join("\n"), out).toMatch(/put_nowait\(first\).*first = 9/);
+  },
+);
 
 test("the turn that rejected a value is listed, if the value had to wait in the queue", async () => {
   const source = `import { node, send, serve } from "./maelstrom.mjs";
@@ -232,7 +236,7 @@ serve({
 
 test.skipIf(!hasGo)(
   "a Go worker's own variable is followed like shared state",
-  { timeout: GO_BUILD_TIMEOUT_MS },
+  { tags: "nightly", timeout: GO_BUILD_TIMEOUT_MS },
   async () => {
     const { out, marked } = await report("state-owner.go", ["challenges", "3b"]);
     expect(marked, out).toEqual([expect.stringMatching(/outbox = nil \(was \[/)]);
@@ -241,7 +245,7 @@ test.skipIf(!hasGo)(
 
 test.skipIf(!hasGo)(
   "the turn that removed a value from one peer's queue is listed, and no later turn",
-  { timeout: GO_BUILD_TIMEOUT_MS },
+  { tags: "nightly", timeout: GO_BUILD_TIMEOUT_MS },
   async () => {
     // A small terminal would cut the old value before the last peers' entries.
     const args = ["challenges", "3b", "--virtual"];
@@ -289,6 +293,7 @@ serve({
 
 test.skipIf(!hasPython)(
   "a Python worker that init starts is listed in a turn that loses an add",
+  { tags: "nightly" },
   async () => {
     const args = ["test", ...script("g-counter", 1, "1s n0 add 3", "1.05s n0 add 4"), "--latency", "100"];
     const { out, passages, marked } = await report("init_worker.py", args);
@@ -297,19 +302,25 @@ test.skipIf(!hasPython)(
   },
 );
 
-test.skipIf(!hasPython)("a listing ends at the wrong reply, before the requests in a backlog", async () => {
-  const { out, passages } = await report("backlog.py", ["challenges", "5b"]);
-  expect(passages.at(-1)?.split("\n").at(-1), out).toMatch(/^return \{"msgs": msgs\}.*→ c8 poll_ok/);
-});
+test.skipIf(!hasPython)(
+  "a listing ends at the wrong reply, before the requests in a backlog",
+  { tags: "nightly" },
+  async () => {
+    const { out, passages } = await report("backlog.py", ["challenges", "5b"]);
+    expect(passages.at(-1)?.split("\n").at(-1), out).toMatch(/^return \{"msgs": msgs\}.*→ c8 poll_ok/);
+  },
+);
 
-test("a log entry that is applied twice is listed under the acknowledgement that applied it again", async () => {
+test("a log entry that is applied twice is listed under the acknowledgement that applied it again", {
+  tags: "nightly",
+}, async () => {
   const args = "test -w lin-kv --node-count 2 --concurrency 2n --rate 30 --time-limit 10 --latency 10";
   const { out, passages } = await report("applies-twice.mjs", args.split(" "));
   expect(passages, out).toContainEqual(expect.stringMatching(/^while \(applied.*store\.set.*\(was /s));
   expect(out).toMatch(/handles message \d+ from n1: appended.*\n.*while \(applied/);
 });
 
-test("a long loop is listed as one pass that ran, without a false count", async () => {
+test("a long loop is listed as one pass that ran, without a false count", { tags: "nightly" }, async () => {
   const { out, passages } = await report("endless-retry.mjs", ["challenges", "4"]);
   expect(passages.join("\n"), out).toMatch(/while.*memo\.has.*await trySwap.*linKv\.cas.*catch.*isStored\)/s);
   expect(out).not.toMatch(/in \d+ passes/);
@@ -402,6 +413,7 @@ serve({
 
 test.skipIf(!hasGo)(
   "the idle time of a library's goroutine pool is not shown as a wait of a job's last line",
+  { tags: "nightly", timeout: GO_BUILD_TIMEOUT_MS },
   async () => {
     const args = script("lin-kv", 1, "1s n0 write [0 1]", "2s n0 read [0 nil]");
     const module = fixture("listings/library-pool/node");
@@ -409,5 +421,4 @@ test.skipIf(!hasGo)(
     expect(out).toContain('value = request.Body["key"]');
     expect(out).not.toContain("waited");
   },
-  GO_BUILD_TIMEOUT_MS,
 );

@@ -20,8 +20,8 @@ describe("a node that loses one of two values in a row", () => {
   }
 
   test.each([1, 2, 3])("fails with seed %d, which even turns hide", async (seed) => {
-    // With --json, a failure is not shrunk.
-    const options = `--time-limit 20 --seed ${seed} --json`;
+    // With --verbose, a failure is not shrunk.
+    const options = `--time-limit 20 --seed ${seed} --json --verbose`;
     expect((await testNode(options)).code).toBe(exitCode.invalid);
     expect((await testNode(`${options} --even-turns`)).code).toBe(exitCode.valid);
   });

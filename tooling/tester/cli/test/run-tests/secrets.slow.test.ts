@@ -8,7 +8,7 @@ import { exitCode } from "../../src/terminal/exit-code.ts";
 import { bin, createTestDirectory, environment, glomersInChild } from "../utils/glomers.ts";
 
 const SECRET = "made-up-7f3a91 'x";
-const TEST = "test -w unique-ids --module node.mjs --node-count 2 --time-limit 1 --seed 1".split(" ");
+const TEST = "test -w unique-ids --module node.mjs --node-count 1 --time-limit 1 --seed 1".split(" ");
 
 /** Its IDs collide only if it gets the whole token. */
 const SERVER = `
@@ -18,7 +18,7 @@ export function server(node) {
   node.on(generate, () => {
     const token = process.env.API_TOKEN;
     count += 1;
-    return { id: token.length === ${SECRET.length} ? count : node.id + count };
+    return { id: token.length === ${SECRET.length} ? 0 : count };
   });
 }`;
 

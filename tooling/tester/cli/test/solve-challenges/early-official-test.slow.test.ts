@@ -1,6 +1,7 @@
 /** With four cores, the official test starts beside the extra tests. No result may depend on that. */
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { expect, it } from "vitest";
 import { fixture, glomersInChild, readStoredText, useTempDirectories } from "../utils/glomers.ts";
 
@@ -46,7 +47,7 @@ async function runPart(cores: number, mode: string) {
 
 it.each([
   { name: "pass", mode: "retry-queue", code: 0 },
-  { name: "failure of a later extra test", mode: "no-retry", code: 1 },
+  ...includeIfNightly({ name: "failure of a later extra test", mode: "no-retry", code: 1 }),
 ])("a $name is stored as it is on two cores", async ({ mode, code }) => {
   const alone = await runPart(2, mode);
   const beside = await runPart(4, mode);

@@ -86,7 +86,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     expect(await terminal.waitForText(PROMPT_END)).toContain("Watching ../echo/server.ts");
   });
 
-  it("names the part that has failed, also if no result is recorded", async () => {
+  it("names the part that has failed, also if no result is recorded", { tags: "nightly" }, async () => {
     const root = createTestDirectory().path;
     await createNode(root, "echo");
     const ids = await createNode(root, "unique-ids", "-w", "unique-ids", "--empty");
@@ -95,7 +95,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     expect(await terminal.waitForText(PROMPT_END)).toContain("Watching unique-ids/");
   });
 
-  it("keeps --store in a new folder, whose path may begin with a hyphen", async () => {
+  it("keeps --store in a new folder, whose path may begin with a hyphen", { tags: "nightly" }, async () => {
     const root = createTestDirectory().path;
     await createNode(root, "./-course/echo");
     const store = join(root, "runs");

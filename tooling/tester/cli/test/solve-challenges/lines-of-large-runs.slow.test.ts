@@ -1,5 +1,6 @@
 /** A large run without a wrong result is repeated only up to the last message that its report cites. */
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { isNode } from "@gossip-glomers/trace";
 import { readTrace } from "@gossip-glomers/trace/store";
@@ -58,7 +59,7 @@ async function runPart(part: string, source: string) {
 
 test.each([
   { part: "3d", source: SLOW_BROADCAST, code: 1, kind: "missed-limit", line: 8 },
-  { part: "6b", source: UNCOMMITTED_STORE, code: 0, kind: "G1b", line: 8 },
+  ...includeIfNightly({ part: "6b", source: UNCOMMITTED_STORE, code: 0, kind: "G1b", line: 8 }),
 ])(
   "the $kind finding of $part cites its line, after repeating only the start of the run",
   async (expected) => {

@@ -1,4 +1,6 @@
 /** Checks a passing and a failing design against Maelstrom's figures. The nightly test checks all, on five seeds. */
+
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { createTestDirectory, glomers } from "../utils/glomers.ts";
@@ -15,12 +17,12 @@ async function print(command: string, program: string): Promise<string> {
   return out.replaceAll("\n", " ");
 }
 
-test.each(DESIGNS.filter(({ program }) => [TREE, HUB].includes(program)))(
+test.each(DESIGNS.filter(({ program }) => [HUB, ...includeIfNightly(TREE)].includes(program)))(
   "$program gets Maelstrom's figures and verdict",
   (design) => expectMaelstromFigures(design, [1]),
 );
 
-test("the printed command repeats the figures", async () => {
+test("the printed command repeats the figures", { tags: "nightly" }, async () => {
   const { measures, again } = await measure(HUB, "3d", 1);
   const words = splitShellWords(again);
   const args = words.slice(words.indexOf("test") + 1);
@@ -32,16 +34,16 @@ test("the printed command repeats the figures", async () => {
   });
 });
 
-test.each([
-  ["hub.mjs --delay 100", true],
-  ["hub.mjs --delay 450", false],
-])("only a pass with room to spare is said to count: %s", async (program, hasRoom) => {
-  const out = await print("challenges 3d --maelstrom-compat", program);
-  expect(out).toContain("1 part passed");
-  expect(out.includes("This pass counts")).toBe(hasRoom);
-  expect(out.includes("Maelstrom may decide otherwise")).toBe(!hasRoom);
-});
+test.each([["hub.mjs --delay 450", false], ...includeIfNightly(["hub.mjs --delay 100", true])])(
+  "only a pass with room to spare is said to count: %s",
+  async (program, hasRoom) => {
+    const out = await print("challenges 3d --maelstrom-compat", program);
+    expect(out).toContain("1 part passed");
+    expect(out.includes("This pass counts")).toBe(hasRoom);
+    expect(out.includes("Maelstrom may decide otherwise")).toBe(!hasRoom);
+  },
+);
 
-test("`test` finds the missed limit that timers in step would hide", async () => {
+test("`test` finds the missed limit that timers in step would hide", { tags: "nightly" }, async () => {
   expect(await print(OFFICIAL_TEST, "node.mjs tree 24 300")).toContain("3d: not met");
 });

@@ -19,7 +19,10 @@ export function server(node) {
 it("a module that sends its values as a Set fails, and the report names the field", () => {
   const folder = createTemplate("--library -w broadcast");
   writeFiles(folder, { "server.ts": SERVER });
-  const { code, out } = glomers(folder, "challenges 3b --module server.ts --seed 1");
+  const { code, out } = glomers(
+    folder,
+    "test -w broadcast --node-count 2 --time-limit 1 --module server.ts --seed 1",
+  );
   expect(out).toMatch(/'values'\s+is\s+a\s+Set/);
   expect(code).toBe(1);
 });

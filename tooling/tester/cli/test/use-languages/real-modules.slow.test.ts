@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { afterAll, describe, expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";
@@ -196,23 +197,28 @@ describe("a correct node that awaits real I/O gets no verdict, and a message tha
     }`;
 
   test.each([
-    ["init", writeServer(SLOW_CALL, ""), "server.mjs:4"],
     ["a handler", writeServer("", SLOW_CALL), "server.mjs:5"],
-    ["a call of several seconds", writeServer(SLOW_CALL.replace("8", "8, { p: 80 }"), ""), "server.mjs:4"],
+    ...includeIfNightly(
+      ["init", writeServer(SLOW_CALL, ""), "server.mjs:4"],
+      ["a call of several seconds", writeServer(SLOW_CALL.replace("8", "8, { p: 80 }"), ""), "server.mjs:4"],
+    ),
   ])("in %s", async (_, source, line) => {
     const message = new RegExp(`^The run crashed: A node uses real I/O \\(scrypt, from \\S*${line}\\)`);
     await expect(simulate(createServer(source), { ...ECHO, rate: 1 })).rejects.toThrow(message);
   });
 
-  test.each(["test --seed 1 --node-count 1 --rate 1", "sweep --seeds 2"])("under %s", async (command) => {
-    const options = "-w echo --time-limit 1 --json";
-    const { code, out } = await runCommand(writeServer("", SLOW_CALL), `${command} ${options}`);
-    expect(JSON.parse(out).tests[0].findings[0].headline).toContain("(scrypt, from server.mjs:5)");
-    expect(code).toBe(exitCode.crashed);
-  });
+  test.each(["test --seed 1 --node-count 1 --rate 1", ...includeIfNightly("sweep --seeds 2")])(
+    "under %s",
+    async (command) => {
+      const options = "-w echo --time-limit 1 --json";
+      const { code, out } = await runCommand(writeServer("", SLOW_CALL), `${command} ${options}`);
+      expect(JSON.parse(out).tests[0].findings[0].headline).toContain("(scrypt, from server.mjs:5)");
+      expect(code).toBe(exitCode.crashed);
+    },
+  );
 });
 
-test.each(["test --seed 1 --node-count 1 --rate 1", "sweep --seeds 2"])(
+test.each(["test --seed 1 --node-count 1 --rate 1", ...includeIfNightly("sweep --seeds 2")])(
   "real I/O does not excuse a wrong answer in %s",
   async (command) => {
     const preamble = 'import { scrypt } from "node:crypto";';

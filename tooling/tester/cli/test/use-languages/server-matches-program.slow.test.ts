@@ -3,6 +3,7 @@
  */
 
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomers, readStoredText } from "../utils/glomers.ts";
@@ -10,8 +11,8 @@ import { createBothForms, expectCodeInBothForms, FORMS, run } from "../utils/ser
 import { expectShown, readFindings } from "../utils/wording.ts";
 
 test.each([
-  { name: "counter", code: exitCode.valid },
   { name: "racingCounter", code: exitCode.invalid },
+  ...includeIfNightly({ name: "counter", code: exitCode.valid }),
 ])("$name exits with $code in both forms", ({ name, code }) =>
   expectCodeInBothForms(name, "g-counter", code),
 );
@@ -25,7 +26,7 @@ test("--latency 0 still lets no requests of a module overlap", async () => {
   expect(code).toBe(exitCode.valid);
 });
 
-test.each(["forgetsCatch", "throwsInMicrotask", "throwsInTimer"])(
+test.each(["forgetsCatch", ...includeIfNightly("throwsInMicrotask", "throwsInTimer")])(
   "%s: its node logs the error and goes on, and the report names it",
   async (name) => {
     const project = createBothForms(name);
@@ -39,7 +40,7 @@ test.each(["forgetsCatch", "throwsInMicrotask", "throwsInTimer"])(
   },
 );
 
-test("state in the module belongs to one node, and ends with it", async () => {
+test("state in the module belongs to one node, and ends with it", { tags: "nightly" }, async () => {
   const project = createBothForms("keepsValuesInModule");
   for (const form of FORMS) {
     const runWith = (...faults: readonly string[]) =>

@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
@@ -57,73 +58,8 @@ test.each<[kind: string, files: Files]>([
     },
   ],
   [
-    "CommonJS",
-    {
-      "server.cjs": `const { uniqueIds } = require("@gossip-glomers/protocol");
-        const { next } = require("./count");
-        if (require.main === module) throw new Error("it runs as a program");
-        exports.server = ${SERVER_BODY}`,
-      "count.js": CJS_COUNTER,
-    },
-  ],
-  [
-    "a module that creates its own require",
-    {
-      "server.mjs": toEsModule(`import { createRequire } from "node:module";
-        const require = createRequire(import.meta.url);
-        const { next } = require("./count.cjs");`),
-      "count.cjs": CJS_COUNTER,
-    },
-  ],
-  [
-    "a module that awaits an import, a file and a timer",
-    {
-      "server.mjs": toEsModule(`import { readFile } from "node:fs/promises";
-        const { next } = await import("./count.mjs");
-        if ((await readFile(new URL("note.txt", import.meta.url), "utf8")) !== "hello") throw new Error("no file");
-        await new Promise((resolve) => setTimeout(resolve, 5));
-        await readFile(import.meta.filename);`),
-      "count.mjs": ESM_COUNTER,
-      "note.txt": "hello",
-    },
-  ],
-  [
     "a module whose only await is before parentheses",
     { "server.mjs": toEsModule(`await (0); ${ESM_COUNTER}`) },
-  ],
-  [
-    "modules that import each other through an index",
-    {
-      "server.mjs": toEsModule('import { next } from "./index.mjs";'),
-      "index.mjs": 'export * from "./count.mjs";\nexport { next } from "./next.mjs";',
-      "count.mjs": "export class Counter { count = 0; }",
-      "next.mjs": `import { Counter } from "./index.mjs";
-        const counter = new Counter();
-        export const next = () => ++counter.count;`,
-    },
-  ],
-  [
-    "a module whose function is called by an import as that loads",
-    {
-      "server.mjs": toEsModule(`import {
-          first, // The comment must not hide the rest.
-        } from "./first.mjs";
-        import { next } from "./count.mjs";
-        export default function getFirst() { return first; }
-        export { getFirst as "get-first" };`),
-      "first.mjs": "export const first = 1;",
-      "count.mjs": `import getFirst from "./server.mjs";
-        let count = getFirst();
-        export const next = () => count++;`,
-    },
-  ],
-  [
-    "a module that declares a variable named exports",
-    { "server.mjs": toEsModule(`const exports = {}; ${ESM_COUNTER}`) },
-  ],
-  [
-    "a module that imports a file with a query",
-    { "server.mjs": toEsModule(`import "./empty.mjs?v=2"; ${ESM_COUNTER}`), "empty.mjs": "" },
   ],
   [
     "plugins that are loaded by computed names",
@@ -135,60 +71,127 @@ test.each<[kind: string, files: Files]>([
       "plugins/count.ts": `import { plugins } from "../plugins.mjs"; ${ESM_COUNTER} plugins.push(next);`,
     },
   ],
-  [
-    "a file that is required by a computed name",
-    {
-      "server.cjs": `const { uniqueIds } = require("@gossip-glomers/protocol");
+  ...includeIfNightly(
+    [
+      "CommonJS",
+      {
+        "server.cjs": `const { uniqueIds } = require("@gossip-glomers/protocol");
+        const { next } = require("./count");
+        if (require.main === module) throw new Error("it runs as a program");
+        exports.server = ${SERVER_BODY}`,
+        "count.js": CJS_COUNTER,
+      },
+    ],
+    [
+      "a module that creates its own require",
+      {
+        "server.mjs": toEsModule(`import { createRequire } from "node:module";
+        const require = createRequire(import.meta.url);
+        const { next } = require("./count.cjs");`),
+        "count.cjs": CJS_COUNTER,
+      },
+    ],
+    [
+      "a module that awaits an import, a file and a timer",
+      {
+        "server.mjs": toEsModule(`import { readFile } from "node:fs/promises";
+        const { next } = await import("./count.mjs");
+        if ((await readFile(new URL("note.txt", import.meta.url), "utf8")) !== "hello") throw new Error("no file");
+        await new Promise((resolve) => setTimeout(resolve, 5));
+        await readFile(import.meta.filename);`),
+        "count.mjs": ESM_COUNTER,
+        "note.txt": "hello",
+      },
+    ],
+    [
+      "modules that import each other through an index",
+      {
+        "server.mjs": toEsModule('import { next } from "./index.mjs";'),
+        "index.mjs": 'export * from "./count.mjs";\nexport { next } from "./next.mjs";',
+        "count.mjs": "export class Counter { count = 0; }",
+        "next.mjs": `import { Counter } from "./index.mjs";
+        const counter = new Counter();
+        export const next = () => ++counter.count;`,
+      },
+    ],
+    [
+      "a module whose function is called by an import as that loads",
+      {
+        "server.mjs": toEsModule(`import {
+          first, // The comment must not hide the rest.
+        } from "./first.mjs";
+        import { next } from "./count.mjs";
+        export default function getFirst() { return first; }
+        export { getFirst as "get-first" };`),
+        "first.mjs": "export const first = 1;",
+        "count.mjs": `import getFirst from "./server.mjs";
+        let count = getFirst();
+        export const next = () => count++;`,
+      },
+    ],
+    [
+      "a module that declares a variable named exports",
+      { "server.mjs": toEsModule(`const exports = {}; ${ESM_COUNTER}`) },
+    ],
+    [
+      "a module that imports a file with a query",
+      { "server.mjs": toEsModule(`import "./empty.mjs?v=2"; ${ESM_COUNTER}`), "empty.mjs": "" },
+    ],
+    [
+      "a file that is required by a computed name",
+      {
+        "server.cjs": `const { uniqueIds } = require("@gossip-glomers/protocol");
         const { next } = require(__dirname + "/count");
         exports.server = ${SERVER_BODY}`,
-      "count.js": CJS_COUNTER,
-    },
-  ],
-  [
-    "a module that imports packages and JSON",
-    {
-      "server.mjs": toEsModule(`import one from "old"; import { two } from "new";
+        "count.js": CJS_COUNTER,
+      },
+    ],
+    [
+      "a module that imports packages and JSON",
+      {
+        "server.mjs": toEsModule(`import one from "old"; import { two } from "new";
         import data from "./data.json" with { type: "json" };
         const computed = await import(["n", "ew"].join(""));
         if (one + two + computed.two + data.three++ !== 8 || import.meta.main) throw new Error("wrong imports");
         ${ESM_COUNTER}`),
-      "data.json": '{ "three": 3 }',
-      "node_modules/old/package.json": "{}",
-      "node_modules/old/index.js": "module.exports = 1;",
-      "node_modules/new/package.json": '{ "type": "module", "exports": "./main.js" }',
-      "node_modules/new/main.js": "export const two = await 2;",
-    },
-  ],
-  [
-    "a global that can be defined only once",
-    {
-      "server.ts": toEsModule(`Object.defineProperty(globalThis, "state", { value: { count: 0 } });
+        "data.json": '{ "three": 3 }',
+        "node_modules/old/package.json": "{}",
+        "node_modules/old/index.js": "module.exports = 1;",
+        "node_modules/new/package.json": '{ "type": "module", "exports": "./main.js" }',
+        "node_modules/new/main.js": "export const two = await 2;",
+      },
+    ],
+    [
+      "a global that can be defined only once",
+      {
+        "server.ts": toEsModule(`Object.defineProperty(globalThis, "state", { value: { count: 0 } });
         const next = (): number => ++state.count;`),
-    },
-  ],
-  [
-    "a package that refuses a plugin's second entry",
-    {
-      "server.mjs": toEsModule(`import registry from "registry";
+      },
+    ],
+    [
+      "a package that refuses a plugin's second entry",
+      {
+        "server.mjs": toEsModule(`import registry from "registry";
         await import(["./plugin", "mjs"].join("."));
         const { next } = registry;`),
-      "plugin.mjs": `import registry from "registry"; ${ESM_COUNTER}
+        "plugin.mjs": `import registry from "registry"; ${ESM_COUNTER}
         Object.freeze(Object.assign(registry, { next }));`,
-      "node_modules/registry/package.json": "{}",
-      "node_modules/registry/index.js": "",
-    },
-  ],
-  [
-    "a module that only the server's own loader finds",
-    {
-      "server.mjs": toEsModule(`import { register } from "node:module";
+        "node_modules/registry/package.json": "{}",
+        "node_modules/registry/index.js": "",
+      },
+    ],
+    [
+      "a module that only the server's own loader finds",
+      {
+        "server.mjs": toEsModule(`import { register } from "node:module";
         register("./aliases.mjs", import.meta.url);
         const { next } = await import("@/count");`),
-      "aliases.mjs":
-        'export const resolve = (name, context, next) => next(name === "@/count" ? "./count.mjs" : name, context);',
-      "count.mjs": ESM_COUNTER,
-    },
-  ],
+        "aliases.mjs":
+          'export const resolve = (name, context, next) => next(name === "@/count" ? "./count.mjs" : name, context);',
+        "count.mjs": ESM_COUNTER,
+      },
+    ],
+  ),
 ])("each node gets its own instance of %s, and the seed repeats the run", async (_, files) => {
   const { path, readCurrentRun } = writeBesideLibraries(files);
   const recordTrace = async (): Promise<string> => {
@@ -357,9 +360,11 @@ test("a handler may call a package that loads a file by a computed path", async 
 
 test.each([
   '"./handlers/" + name',
-  'new URL("handlers/" + name, import.meta.url)',
-  'import.meta.dirname + "/handlers/" + name',
-  'process.cwd() + "/handlers/" + name',
+  ...includeIfNightly(
+    'new URL("handlers/" + name, import.meta.url)',
+    'import.meta.dirname + "/handlers/" + name',
+    'process.cwd() + "/handlers/" + name',
+  ),
 ])("a handler may import %s, and each node gets its own instance", async (specifier) => {
   const { path } = writeBesideLibraries({
     "server.mjs": `${ESM_HEADER} const name = "count.ts"; let calls = 0;
@@ -422,8 +427,8 @@ test("a handler reaches the files around its package, and copies them to its dat
 });
 
 test.each<[need: string, preamble: string, handler: string]>([
-  ["in a handler", 'import { runInNewContext } from "node:vm";', 'runInNewContext("1")'],
   ["as a package loads", 'import one from "sandbox";', "one"],
+  ...includeIfNightly(["in a handler", 'import { runInNewContext } from "node:vm";', 'runInNewContext("1")']),
 ])(
   "a server that needs Node's real modules %s passes in one realm, with a note",
   async (_, preamble, one) => {
@@ -438,7 +443,7 @@ test.each<[need: string, preamble: string, handler: string]>([
   },
 );
 
-test.each(["test --seed 1", "sweep --seeds 3"])(
+test.each(["test --seed 1", ...includeIfNightly("sweep --seeds 3")])(
   "under %s, a server whose package needs Node's real modules only in a handler passes, with one note",
   async (command) => {
     const { path, readCurrentRun } = writeBesideLibraries({
@@ -460,9 +465,11 @@ test.each(["test --seed 1", "sweep --seeds 3"])(
 
 test.each([
   ["test -w echo --time-limit 1 --seed 1", USES_VM],
-  ["test -w echo --time-limit 1 --seed 1", 'import evaluate from "sandbox";'],
-  ["sweep -w echo --time-limit 1 --seeds 1 --budget 0", 'import evaluate from "sandbox";'],
-  ["challenges 1 --virtual", USES_VM],
+  ...includeIfNightly(
+    ["test -w echo --time-limit 1 --seed 1", 'import evaluate from "sandbox";'],
+    ["sweep -w echo --time-limit 1 --seeds 1 --budget 0", 'import evaluate from "sandbox";'],
+    ["challenges 1 --virtual", USES_VM],
+  ),
 ])("under %s, a failure says that the nodes had real files after %s", async (command, preamble) => {
   const { path, readCurrentRun } = writeBesideLibraries({
     "server.mjs": `import { echo } from "@gossip-glomers/protocol"; ${preamble}
@@ -490,12 +497,12 @@ const PRINTS_LATER =
 test.each<[when: string, preamble: string, bin: string, quote: string | null]>([
   ["before runServer", PRINTS_AT_LOAD, RUN_SERVER, '"starting up"'],
   ["under runServer", PRINTS_LATER, RUN_SERVER, null],
-  [
+  ...includeIfNightly([
     "after a redirect",
     PRINTS_AT_LOAD,
     `import "@gossip-glomers/protocol/console-to-stderr";\n${RUN_SERVER}`,
     null,
-  ],
+  ]),
 ])("a console.log %s gets a warning only if it reaches the bin's stdout", async (_, preamble, bin, quote) => {
   const files = { "server.mjs": toEsModule(preamble), "bin.mjs": bin };
   const { code, err } = await glomersInChild({}, writeBesideLibraries(files).path, ...listArguments(files));
@@ -567,7 +574,7 @@ test("a debugger that knows only the main thread stops at a breakpoint in a serv
   expect(await functionName).toBe("server");
 });
 
-test("Ctrl-C ends a run that is simulated faster than it is stored", async () => {
+test("Ctrl-C ends a run that is simulated faster than it is stored", { tags: "nightly" }, async () => {
   // By 8 s, the worker has sent more event batches than its backpressure limit.
   const files = {
     "server.mjs": toEsModule(`setTimeout(() => console.log("under way"), 8_000); ${ESM_COUNTER}`),

@@ -32,7 +32,9 @@ export function run(project: string, form: string, options: string) {
 export async function expectCodeInBothForms(name: string, workload: string, code: number): Promise<void> {
   const project = createBothForms(name);
   for (const form of FORMS) {
-    // With --json, a failure is not shrunk.
-    expect(await run(project, form, `-w ${workload} --rate 200 --json`), form).toMatchObject({ code });
+    // With --verbose, a failure is not shrunk.
+    expect(await run(project, form, `-w ${workload} --rate 200 --json --verbose`), form).toMatchObject({
+      code,
+    });
   }
 }
