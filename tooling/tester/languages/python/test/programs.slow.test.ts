@@ -296,6 +296,30 @@ describeOnPythons("a program", (createProgram) => {
   });
 
   test.each([
+    ["tear them if Python does not buffer", "contextlib.nullcontext()", "1", /not-json/],
+    ["keep them whole under a lock", "threading.Lock()", "1", /^valid$/],
+    ["keep them whole if Python buffers", "contextlib.nullcontext()", "", /^valid$/],
+  ])("has timers that print lines at the same time, and %s", async (_, guard, unbuffered, end) => {
+    const text = `
+      import contextlib, json, sys, threading, time, serving
+      guard = ${guard}
+      def gossip(name):
+          with guard:
+              print(json.dumps({"src": name, "dest": name, "body": {"type": "gossip"}}), flush=True)
+      for line in sys.stdin:
+          message = json.loads(line)
+          if message["body"]["type"] == "gossip":
+              continue
+          with guard:
+              serving.reply(line)
+          for _ in range(2):
+              time.time()
+              threading.Timer(0.01, gossip, [message["dest"]]).start()`;
+    const program = createProgram(text, { env: { PYTHONUNBUFFERED: unbuffered } });
+    expect(describeEnd(await load(program)())).toMatch(end);
+  });
+
+  test.each([
     ["an exception", "raise KeyError('key')", 1],
     ["sys.exit", "sys.exit(259)", 3],
     ["os._exit", "print('bye', file=sys.stderr); os._exit(4)", 4],

@@ -81,6 +81,8 @@ on_spawn: list[Callable[[Thread], None]] = []
 on_inspect: list[Callable[[], None]] = []
 
 _ready: list[Thread] = []
+#: The threads that are in `let_others_run`. They continue in the same turn, once no other thread is ready.
+_yielded: list[Thread] = []
 #: A heap of (deadline, wait_id, thread). An entry is stale once the thread has another `wait_id`.
 _timers: list[tuple[int, int, Thread]] = []
 _wait_count = 0
@@ -117,6 +119,27 @@ def wait(seconds: float | None = None) -> bool:
     if me.has_timed_out:
         me.is_woken_by_timer = True
     return not me.has_timed_out
+
+
+def let_others_run(duration_ns: int) -> None:
+    """Runs the threads that are ready, or whose waits end within the duration, before the current one continues.
+
+    Unlike `wait`, this does not end the turn, so it costs no round trip to the simulator.
+    """
+    global now
+    me = current
+    # A destructor may call this while its thread is about to wait.
+    if not is_in_turn or me.wait_id:
+        return
+    end = now + duration_ns
+    while _timers and _timers[0][0] <= end:
+        now = max(now, _timers[0][0])
+        _fire_due_timers()
+    if not _ready and not _yielded:
+        return
+    _yielded.append(me)
+    if _pass_baton() is not me:
+        me.baton.acquire()
 
 
 def wait_in(waiters: list[Thread], seconds: float | None = None) -> bool:
@@ -181,6 +204,8 @@ def spawn(function: Callable[[], None]) -> Thread:
 def _pass_baton() -> Thread:
     global current
     me = current
+    if not _ready and _yielded:
+        _ready.append(_yielded.pop(0))
     while not _ready:
         _end_turn()
         begin_turn()
@@ -215,10 +240,14 @@ def begin_turn() -> None:
     current.is_woken_by_timer = False
     wall_ms, wall_ns, steps, pause_ms = map(int, words[2:])
     wall_offset = wall_ms * 1_000_000 + wall_ns - at
+    _fire_due_timers()
+    for callback in on_turn:
+        callback(text, steps, pause_ms)
+
+
+def _fire_due_timers() -> None:
     while _timers and _timers[0][0] <= now:
         _, wait_id, thread = heapq.heappop(_timers)
         if thread.wait_id == wait_id:
             thread.has_timed_out = True
             wake(thread)
-    for callback in on_turn:
-        callback(text, steps, pause_ms)

@@ -14,6 +14,8 @@ from .patches import replace, replace_builtins
 
 #: Python's choice for a pipe on Linux.
 BUFFER_BYTES = io.DEFAULT_BUFFER_SIZE if sys.version_info >= (3, 14) else 4096
+#: How long a write to a pipe may take. The interpreter runs other threads meanwhile.
+WRITE_NS = 100_000
 NAMES = {STDIN_FD: "stdin", STDOUT_FD: "stdout", STDERR_FD: "stderr"}
 FDS_BY_PATH = {
     path: fd
@@ -52,6 +54,21 @@ class Raw(io.RawIOBase):
 
     def write(self, buffer: Any) -> int:
         return descriptors.write(self._fd, buffer)
+
+
+class UnbufferedStdout(Raw):
+    """Lets other threads run in the middle of a line, as a real write does.
+
+    Without a buffer, `print` writes its newline separately, so threads that print without a lock can share a line.
+    A buffered stream must not do this, because it holds a real lock while it writes.
+    """
+
+    def write(self, buffer: Any) -> int:
+        count = super().write(buffer)
+        is_within_line = count > 0 and bytes(buffer[-1:]) != b"\n"
+        if is_within_line and scheduler.current.busy_loop is None:
+            scheduler.let_others_run(WRITE_NS)
+        return count
 
 
 def _serialize_reads(base: type) -> Any:
@@ -95,7 +112,7 @@ def _open_stream(
     opener: object = None,
 ) -> Any:
     """Has the parameters of `open`, but allows unbuffered text, as `python -u` makes it."""
-    stream: Any = Raw(fd)
+    stream: Any = UnbufferedStdout(fd) if fd == STDOUT_FD and buffering == 0 else Raw(fd)
     if buffering != 0:
         buffer = BinaryReader if fd == STDIN_FD else io.BufferedWriter
         stream = buffer(stream, buffering if buffering > 1 else BUFFER_BYTES)
