@@ -3,7 +3,7 @@
  * caused its failure. Also tests a program's latency in virtual time.
  */
 
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Overlap } from "@gossip-glomers/challenges";
 import { planRuns } from "@gossip-glomers/challenges";
@@ -29,6 +29,8 @@ it.each([
   { id: "3a", mode: "unwritten", name: "smoke" },
   { id: "3c", mode: "no-retry", name: "healed partition" },
   { id: "3c", mode: "drops-silent-peer", name: "final partition" },
+  { id: "3c", mode: "retries-for-15-seconds", name: "final partition" },
+  { id: "3c", mode: "gossips-newest-50", name: "final partition" },
   { id: "3c", mode: "removes-by-stale-index", name: "rolling partition" },
   { id: "3c", mode: "credits-last-neighbour", name: "rolling partition" },
   { id: "4", mode: "counts-resent-adds", name: "healed partition" },
@@ -115,6 +117,62 @@ it("an official test ends once it is over its budget of messages, and has a lowe
   const [executed] = await execute(part, plan, executor);
   expect(executed?.evidence).toMatchObject({ isOverBudget: true, metrics: [["msgs/op", 50]] });
   expect(executed?.run.outcome.events.at(-1)?.at).toBeLessThan(2e9);
+});
+
+describe("the official test of a node that makes a mistake in its third second", () => {
+  function writeNode(mistake: string): string {
+    const file = join(directory.path, "late-mistake.mjs");
+    writeFileSync(
+      file,
+      `import { createInterface } from "node:readline";
+      let isDue = false;
+      setTimeout(() => { isDue = true; }, 2200);
+      for await (const line of createInterface({ input: process.stdin })) {
+        const { src, dest, body } = JSON.parse(line);
+        const reply = { type: body.type + "_ok", in_reply_to: body.msg_id, echo: body.echo };
+        if (isDue) { isDue = false; ${mistake}; }
+        console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+      }`,
+    );
+    return file;
+  }
+
+  async function runOfficialTest(mistake: string) {
+    const { part, executor } = await createPart("1", "", { file: writeNode(mistake) });
+    const official = planRuns(part).filter(({ kind }) => kind === "official");
+    const [executed] = await execute(part, official, executor);
+    return executed;
+  }
+
+  it.each(['reply.type = "echo_okay"', 'console.log("debug")'])(
+    "ends after that second, and its command repeats the shorter run: %s",
+    async (mistake) => {
+      const executed = await runOfficialTest(mistake);
+      expect(executed?.evidence).toMatchObject({ problem: "invalid", hasEndedEarly: true });
+      expect(executed?.run.options.timeLimitSeconds).toBe(3);
+      expect(executed?.run.again).toContain(" --time-limit 3 ");
+    },
+  );
+
+  it("leaves only the shorter run in the store", async () => {
+    const { code } = await glomers(
+      directory.path,
+      "challenges",
+      "1",
+      "--module",
+      writeNode('console.log("debug")'),
+      "--store",
+      "short",
+    );
+    expect(code).toBe(1);
+    expect(readdirSync(join(directory.path, "short/echo"))).toEqual([expect.any(String), "latest"]);
+  });
+
+  it("runs in full if the node has only logged an error", async () => {
+    const executed = await runOfficialTest('console.error(new TypeError("harmless"))');
+    expect(executed?.evidence.problem).toBeNull();
+    expect(executed?.run.options.timeLimitSeconds).toBe(10);
+  });
 });
 
 describe("a slow node that breaks beside another cluster", () => {

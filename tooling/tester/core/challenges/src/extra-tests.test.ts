@@ -83,6 +83,18 @@ describe.each(PARTS)("the extra tests of $id", (part) => {
     expect(hasLongCut).toBe(officialArgs.includes("--nemesis"));
   });
 
+  it.runIf(officialArgs.includes("--nemesis"))(
+    "include Maelstrom's longest partition in virtual time, but not in real time",
+    () => {
+      const measureLongestCut = (isRealTime: boolean): number => {
+        const cuts = planRuns(part, { isRealTime }).flatMap(({ args }) => parse(args).script?.faults ?? []);
+        return Math.max(...cuts.map(({ from, to }) => (to - from) / 1e9));
+      };
+      expect(measureLongestCut(false)).toBe(20);
+      expect(measureLongestCut(true)).toBeLessThan(7);
+    },
+  );
+
   // An earlier partition would excuse the timeout that the long one is meant to cause.
   it("make no other partition before one that outlasts a client's timeout", () => {
     for (const { args } of extraTests) {
@@ -147,7 +159,7 @@ describe.each(PARTS)("the extra tests of $id", (part) => {
 });
 
 function parseRollingPartition(id: string) {
-  const extraTests = PARTS.filter((part) => part.id === id).flatMap(listExtraTests);
+  const extraTests = PARTS.filter((part) => part.id === id).flatMap((part) => listExtraTests(part));
   const rolling = extraTests.find(({ name }) => name === "rolling partition");
   const { nodes, script, timeLimitSeconds } = parse(rolling?.args ?? []);
   return { nodes, timeLimitSeconds, cuts: script?.faults ?? [], operations: script?.operations ?? [] };

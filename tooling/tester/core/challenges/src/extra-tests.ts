@@ -13,8 +13,9 @@
  * `sweep`. The one exception is an advisory test, which fails no part (`isAdvisory`).
  *
  * If the official test has partitions, two cuts outlast a client's timeout. The opening cut covers the nodes'
- * first requests, and the final cut separates nodes that have already communicated. After changing any
- * schedule, run the tests in `test/waiting-nodes`.
+ * first requests, and the final cut separates nodes that have already communicated. In virtual time, the final
+ * cut is as long as the longest that the official test can make. After changing any schedule, run the tests in
+ * `test/waiting-nodes`.
  */
 import type { TestOptions } from "@gossip-glomers/engine/data";
 import {
@@ -124,6 +125,9 @@ const SHORT_PARTITION_RUN_SECONDS = 3;
  */
 const OPENING_CUT_SECONDS = 6;
 
+/** The final cut starts this late, so that the nodes have already communicated. */
+const FINAL_CUT_START_SECONDS = 1;
+
 /** In the healed partition run, the network is healthy for this long after each cut. */
 const HEALED_SECONDS = 0.5;
 
@@ -152,7 +156,7 @@ interface Turn {
 
 interface Recipe extends Pick<ExtraTest, "name" | "difference"> {
   appliesTo(official: TestOptions, part: Part): boolean;
-  plan(official: TestOptions): Plan;
+  plan(official: TestOptions, isRealTime: boolean): Plan;
 }
 
 /**
@@ -268,13 +272,13 @@ export function isAdvisory(runName: string): boolean {
 }
 
 /** Returns a challenge's extra tests, in running order. */
-export function listExtraTests(part: Part): readonly ExtraTest[] {
+export function listExtraTests(part: Part, isRealTime = false): readonly ExtraTest[] {
   const official = getOfficialOptions(part);
   const recipes = RECIPES.filter((recipe) => recipe.appliesTo(official, part));
   return recipes.map(({ name, difference, plan }) => ({
     name,
     difference,
-    ...describePlan(part, plan(official)),
+    ...describePlan(part, plan(official, isRealTime)),
   }));
 }
 
@@ -286,7 +290,7 @@ export function listExtraTests(part: Part): readonly ExtraTest[] {
 export function describeProcessRun(part: Part): Pick<ExtraTest, "askedBy" | "args"> {
   const official = getOfficialOptions(part);
   const burst = RECIPES.find((recipe) => recipe.name === "contention" && recipe.appliesTo(official, part));
-  const plan = burst?.plan(official) ?? { rate: CALM_RATE, seconds: 1 };
+  const plan = burst?.plan(official, true) ?? { rate: CALM_RATE, seconds: 1 };
   const hasPartition = mustToleratePartitions(official, part);
   const { askedBy, args } = describePlan(
     part,
@@ -376,23 +380,39 @@ function addDrainTime(official: TestOptions, { rate, seconds }: Plan): Changes {
 }
 
 /**
- * Plans a cut that outlasts a client's timeout, as Maelstrom's partitions often do. This catches nodes that
- * wait for a heal before they reply. If the official test has no partitions, slow replies are allowed, so we
- * use a short cut instead.
+ * Plans one long cut, which catches nodes that wait for a heal before they reply, that stop retrying, or that
+ * keep only their latest updates for a peer.
  *
  * The run has only one cut, so that a late reply cannot be the sum of two shorter waits. The cut lasts until
  * the clients stop, because later requests could revive a node that has given up on a peer.
  */
-function planFinalPartition(official: TestOptions): Plan {
-  const seconds = hasPartitions(official) ? PAST_TIMEOUT_SECONDS : SHORT_PARTITION_RUN_SECONDS;
-  // A node may lease ids or flush adds in batches, and contact its peers only once per batch. Send enough
-  // requests to complete a batch.
-  const mayUseBlocks = official.workload === "unique-ids" || official.workload === "g-counter";
-  const rate = mayUseBlocks ? official.rate : CALM_RATE;
-  const plan = { ...planPartition(official, seconds, [`1-${seconds}s cut n1`]), rate };
+function planFinalPartition(official: TestOptions, isRealTime: boolean): Plan {
+  const seconds = chooseFinalPartitionSeconds(official, isRealTime);
+  const plan = {
+    ...planPartition(official, seconds, [`${FINAL_CUT_START_SECONDS}-${seconds}s cut n1`]),
+    rate: Math.floor(countFinalPartitionRequests(official, seconds) / seconds),
+  };
   if (official.workload !== "txn-rw-register") return plan;
   // Write each key once, so that a later write cannot hide one that the partition has lost.
   return { ...plan, changes: { ...plan.changes, maxWritesPerKey: 1 } };
+}
+
+function chooseFinalPartitionSeconds(official: TestOptions, isRealTime: boolean): number {
+  // If the official test has no partitions, slow replies are allowed, so the cut must not cause timeouts.
+  if (!hasPartitions(official)) return SHORT_PARTITION_RUN_SECONDS;
+  // In real time the user waits for the cut, so it only outlasts a client's timeout.
+  if (isRealTime) return PAST_TIMEOUT_SECONDS;
+  // Maelstrom's first partition starts at once, and lasts up to twice the nemesis interval (MAELSTROM.md 6).
+  const longestCutSeconds = Math.min(2 * official.nemesisIntervalSeconds, official.timeLimitSeconds);
+  return FINAL_CUT_START_SECONDS + longestCutSeconds;
+}
+
+function countFinalPartitionRequests(official: TestOptions, seconds: number): number {
+  // A node may lease ids or flush adds in batches, and contact its peers only once per batch. Send enough
+  // requests to complete a batch.
+  const mayUseBlocks = official.workload === "unique-ids" || official.workload === "g-counter";
+  if (mayUseBlocks) return official.rate * PAST_TIMEOUT_SECONDS;
+  return Math.min(CALM_RATE * seconds, official.rate * official.timeLimitSeconds);
 }
 
 /** Plans the opening cut, and then a short one. The pause between them lets waiting requests finish. */

@@ -30,6 +30,8 @@ export interface PlannedRun extends Omit<ExtraTest, "name" | "changes"> {
   readonly budget?: MessageBudget | undefined;
   /** Whether to stop at a node exit, a broken handler or a message storm. Each of these fails the part. */
   readonly endsAtFatalMistake?: boolean;
+  /** Whether virtual time may shorten the run to end just after a node's first mistake. */
+  readonly isShortenedAtMistake?: boolean;
   /** Set if this run uses real time while the rest of the plan uses virtual time. */
   readonly clock?: "real";
 }
@@ -58,12 +60,13 @@ export function planRuns(
   if (isOfficialOnly) return [{ ...maelstromRun, args: [...maelstromRun.args, "--no-final-phase"] }];
 
   const isHealthy = getOfficialOptions(part).nemesis.length === 0;
-  const extraTests = listExtraTests(part).map(
+  const extraTests = listExtraTests(part, isRealTime).map(
     ({ changes: _, ...run }): PlannedRun => ({ ...run, kind: "extra" }),
   );
   const official: PlannedRun = {
     ...maelstromRun,
     demandsAnswers: isHealthy,
+    isShortenedAtMistake: true,
     budget: planMessageBudget(part, isRealTime),
   };
   const followUp: PlannedRun = {
@@ -128,8 +131,8 @@ function planProcessRun(part: Part): PlannedRun {
 }
 
 /**
- * Lets a real-time run end early. Virtual time does not need this: waits are free there, and a complete run
- * can be replayed and shrunk.
+ * Lets a real-time run end early. In virtual time, only a complete run can be replayed and shrunk, so the
+ * runner repeats a failing test with a shorter time limit instead.
  */
 function withoutNeedlessWaits(run: PlannedRun): PlannedRun {
   return {

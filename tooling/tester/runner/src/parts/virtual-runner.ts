@@ -20,6 +20,7 @@ import { type Test, vary } from "../run/test.ts";
 import { withScript } from "../shrink/changes.ts";
 import { extractScript, getRun } from "../shrink/extract-script.ts";
 import type { Executor } from "./create-executor.ts";
+import { isShortened, withEarlyEnd } from "./early-end.ts";
 import { EarlyRuns } from "./early-runs.ts";
 import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
 
@@ -42,7 +43,7 @@ export function createVirtualRunner(
   signal: AbortSignal,
   ahead?: PlannedRun,
 ): Runner {
-  const runs = new EarlyRuns(executor);
+  const runs = new EarlyRuns(withEarlyEnd(part, executor));
   let isClosed = false;
 
   /** Cancels the `ahead` run. Does not wait for it to stop, because waiting would delay a failure report. */
@@ -62,6 +63,7 @@ export function createVirtualRunner(
     const evidence = {
       ...examineRun(part, planned, unsaved.run),
       hasUsedIo: ioReach !== "none" || hasRefusedCall(unsaved.run),
+      ...(isShortened(part, planned, options) && { hasEndedEarly: true }),
     };
     const attempt = { ...unsaved, planned, evidence, conditions };
     const facts = {

@@ -1,5 +1,6 @@
 /** Ends a run at the first crash, for runs whose only purpose is to check for one. */
-import { hasTimedOut, type TraceEvent, type TraceSink } from "@gossip-glomers/trace";
+import { hasTimedOut, type TraceEvent } from "@gossip-glomers/trace";
+import type { RunMonitor } from "./run-monitor.ts";
 
 /**
  * During setup, we repeatedly check for an idle CPU core. After this many idle samples (about 2 s), the nodes
@@ -10,9 +11,8 @@ const MAX_IDLE_SAMPLES_IN_SETUP = 10;
 
 const STALLED_SETUP = "stopped because a node did not start";
 
-export interface CrashWatch extends TraceSink {
-  /** Is aborted when a node exits, does not start, or falls silent. */
-  readonly signal: AbortSignal;
+/** Stops a run when a node exits, does not start, or falls silent. */
+export interface CrashWatch extends RunMonitor {
   /** Whether the run was aborted because a node did not start despite an idle core. */
   hasSetupStalled(): boolean;
   stop(): void;

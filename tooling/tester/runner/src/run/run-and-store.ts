@@ -1,5 +1,6 @@
 /** Writes a run to its own folder in the store. All functions throw a `StoreError` if that fails. */
 
+import { rmSync } from "node:fs";
 import {
   buildTraceHeader,
   createCrashedOutcome,
@@ -40,6 +41,8 @@ export interface UnsavedRun {
    * still finishes writing it.
    */
   close(): void;
+  /** Call this instead of `close` to delete the run's folder. Absent if nothing is written before `save`. */
+  discard?(): void;
 }
 
 /**
@@ -97,7 +100,12 @@ export async function runIntoStore(
       store.close();
     }
   }
-  return { run, save, close: save };
+  function discard(): void {
+    if (opened === null) return;
+    opened.close();
+    rmSync(opened.directory, { recursive: true, force: true });
+  }
+  return { run, save, close: save, discard };
 }
 
 /** Runs a test, and writes nothing unless it is saved. */
