@@ -18,6 +18,9 @@ const CARRIAGE_RETURN_IN_SHEBANG = /\benv: \W?\w[\w.]*(\\r|\r|\n: No such file)/
 const MISSING_INTERPRETER = /\benv: \W?([\w.-]+)\W?: No such file/;
 const UNKNOWN_TYPESCRIPT = /Unknown file extension "\.m?ts"/;
 
+/** Matches Node's errors for TypeScript that only a bundler accepts: an enum, or an import without `.ts`. */
+const UNBUILT_TYPESCRIPT = /ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX|Cannot find module .* imported from .*\.m?ts$/m;
+
 /**
  * Matches a shell error (`FILE: 3: ` or `FILE: line 3: `) in a non-shell script. This happens when the
  * shebang is missing, because Java then runs the script in a shell.
@@ -31,7 +34,8 @@ const MISSING_FILE =
 /** Advises on an exit of unknown cause, but only if its status or its output calls for that. */
 export function adviseOnExit(code: number | null, stderr: readonly string[]): readonly Phrase[] {
   const advice: Phrase[] = code === 0 ? [phrase("advice-run-until-killed")] : [];
-  if (stderr.some((line) => MISSING_FILE.test(line))) advice.push(phrase("advice-working-directory"));
+  if (stderr.some((line) => UNBUILT_TYPESCRIPT.test(line))) advice.push(phrase("advice-build-typescript"));
+  else if (stderr.some((line) => MISSING_FILE.test(line))) advice.push(phrase("advice-working-directory"));
   return advice;
 }
 

@@ -24,6 +24,8 @@ test.each<[code: number, stderr: readonly string[], ids: readonly string[]]>([
   [1, [], []],
   [1, ["the port is in use"], []],
   [1, ["open config.json: no such file or directory"], ["advice-working-directory"]],
+  [1, ["Error: Cannot find module '/e/state' imported from /e/server.ts"], ["advice-build-typescript"]],
+  [1, ["SyntaxError [ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX]: TypeScript enum"], ["advice-build-typescript"]],
   [0, ["no such file, using defaults"], ["advice-run-until-killed", "advice-working-directory"]],
   [1, [...CONTEXT, `    ${UNKNOWN_INIT}`], ["exited-without-handler"]],
   [1, [...CONTEXT, "    0: invalid body", `    1: ${UNKNOWN_INIT}`], ["exited-without-handler"]],

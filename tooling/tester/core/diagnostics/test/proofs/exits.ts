@@ -41,6 +41,7 @@ export const EXIT_PROOFS: Proofs = {
       (event) => event.kind === "fault" && event.fault.fault === "exited" && event.fault.code === 0,
     ),
   "advice-working-directory": ifLogged(/file|module|class|ENOENT/i),
+  "advice-build-typescript": ifLogged(/TYPESCRIPT_SYNTAX|Cannot find module/),
   "advice-guard-map": ifLogged(/concurrent map/),
   "advice-json-numbers-are-floats": ifLogged(/is float64/),
   "advice-read-lines": ifLogged(/JSON|top-level value|Extra data|trailing characters/),

@@ -71,6 +71,8 @@ export const STORED_RUN_WORDING = {
     "The program's #! line has a Windows line ending (CRLF), so its interpreter was not found. Save it with Unix line endings (LF).",
   "advice-install-interpreter": (p: { interpreter: string }): string =>
     `The program's #! line names ${p.interpreter}, which is not on the PATH. Install it, or change that line.`,
+  "advice-build-typescript":
+    "Node runs TypeScript only if each import names its .ts file, and there are no enums or parameter properties. Otherwise, build the program, and test the built file.",
   "advice-run-typescript":
     "This version of Node.js cannot run TypeScript. Use 26.13 or newer, or compile the program with tsc.",
   "too-few-clients": "It has too few clients for its workload.",
