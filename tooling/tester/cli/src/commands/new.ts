@@ -1,7 +1,6 @@
 /** `glomers new`: creates a folder with a small node, and prints the command that tests it. */
 
-import { basename } from "node:path";
-import { flag, OptionError, oneOf, option, workloadNames } from "@gossip-glomers/engine";
+import { flag, OptionError, oneOf, option } from "@gossip-glomers/engine";
 import {
   getTemplate,
   type Language,
@@ -12,6 +11,7 @@ import {
 import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { buildLoopCommand, findFirstPart } from "../challenges/course/next-step.ts";
 import { namePart, offerTask, renderGoal } from "../challenges/print/render-task.ts";
+import { chooseWorkloadForFolder, parseWorkloadOrChallenge } from "../new/choose-workload.ts";
 import { exercises } from "../new/exercises.ts";
 import { planProject } from "../new/project.ts";
 import { writeProject } from "../new/write-project.ts";
@@ -37,8 +37,9 @@ export const create = defineCommand({
     }),
     workload: option({
       flags: "-w, --workload <name>",
-      parse: oneOf(workloadNames),
-      description: "the workload that the node implements; echo if omitted",
+      parse: parseWorkloadOrChallenge,
+      description:
+        "the workload that the node implements; by default the one that the folder is named after, or else echo",
     }),
     empty: flag({
       flags: "--empty",
@@ -55,7 +56,7 @@ Exit codes:
   0 the folder was created   254 bad arguments, or the folder is not empty`,
   read: ({ operands: [folder = ""], values }) => ({ folder, ...values }),
   run({ folder, language: languageName, library, workload: chosenWorkload, empty }, context) {
-    const workload = chosenWorkload ?? "echo";
+    const workload = chosenWorkload ?? chooseWorkloadForFolder(folder, context.directory);
     const template = chooseTemplate(languageName, library);
     const language = getTemplate(template);
     const part = findFirstPart(workload);
@@ -70,11 +71,6 @@ Exit codes:
       `The folder ${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`,
       "",
     ];
-    const meantWorkload = workloadNames.find((name) => name === basename(folder));
-    if (chosenWorkload === null && meantWorkload !== undefined && meantWorkload !== workload) {
-      const advice = `For a node for ${meantWorkload}, delete the folder, and add -w ${meantWorkload} to your command.`;
-      lines.push("The folder name does not select the workload.", advice, "");
-    }
     if (template === "ts") lines.push(LIBRARY_ADVICE, "");
     if (part !== undefined) {
       const { output } = context;

@@ -78,7 +78,7 @@ ${handlers.join("\n\n")}
  * Returns the name under which the library exports a workload. This is normally the camel-case name, but
  * `linKv` already names the service client.
  */
-function getContractName(workload: WorkloadName): string {
+export function getContractName(workload: WorkloadName): string {
   if (workload === "lin-kv") return "linKvWorkload";
   return workload.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 }

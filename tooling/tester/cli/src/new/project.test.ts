@@ -22,12 +22,10 @@ test("the test command builds a compiled language first", () => {
 });
 
 test.each([
-  ["ts", "node.ts"],
-  ["library", "bin.ts"],
-] as const)("the test command of the %s template runs %s without a build", (name, program) => {
-  expect(getTestCommand(name, "n")).toBe(
-    `npx glomers test -w echo --bin n/${program} --node-count 1 --time-limit 3`,
-  );
+  ["ts", "--bin n/node.ts"],
+  ["library", "--module n/server.ts"],
+] as const)("the test command of the %s template uses %s, and needs no build", (name, program) => {
+  expect(getTestCommand(name, "n")).toBe(`npx glomers test -w echo ${program} --node-count 1 --time-limit 3`);
 });
 
 test("the README of the library's template has the build, and Maelstrom's command for each part", () => {
@@ -36,15 +34,16 @@ test("the README of the library's template has the build, and Maelstrom's comman
   const readme = (files.get("README.md") ?? []).map((part) => ("text" in part ? part.text : "")).join("");
   expect(readme).toContain("    npm install && npm run build\n");
   expect(readme.match(/maelstrom test -w kafka --bin dist\/bin\.js /g)).toHaveLength(3);
+  // Node cannot run every `bin.ts` that passes the type check.
+  expect(readme).not.toMatch(/--bin \S*bin\.ts/);
 });
 
 test("only a project in Go points to sweep", () => {
   const plan = (name: "go" | "js") =>
     planProject(name, "echo", "n", { here: "glomers", inFolder: "glomers" });
-  const command = "glomers sweep -w echo --module n/ --node-counts 1";
-  expect(plan("go").sweepCommand).toBe(command);
+  const command = "glomers sweep -w echo --module n/ --node-counts 1 ";
   expect(plan("go").files.get("README.md")).toContainEqual({ text: expect.stringContaining(command) });
-  expect(plan("js").sweepCommand).toBeNull();
+  expect(plan("js").sweepOffers).toEqual([]);
 });
 
 test.each([...languageNames, "library" as const])(

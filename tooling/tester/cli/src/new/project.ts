@@ -3,8 +3,8 @@
  * a small Maelstrom library with its guide, and a first test. The README's commands, an empty node and the
  * comment on the services are generated.
  */
-import { getOfficialOptions, PARTS } from "@gossip-glomers/challenges";
-import { shellQuote } from "@gossip-glomers/engine";
+import { getOfficialOptions, PARTS, type Part } from "@gossip-glomers/challenges";
+import { parseTestArguments, shellQuote, type TestOptions } from "@gossip-glomers/engine";
 import {
   getTemplate,
   type Language,
@@ -12,11 +12,13 @@ import {
   type TemplateName,
 } from "@gossip-glomers/programs/templates";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import { buildSweepCommand, SWEEP_OFFER } from "../terminal/sweep-offer.ts";
+import { getRequiredOptions, listSweepOffers, type SweepOffer } from "../terminal/sweep-offer.ts";
 import { renderEmptyNode } from "./empty-node.ts";
-import { exercises } from "./exercises.ts";
-import { buildMaelstromCommand, LIBRARY_BUILD_OUTPUT, NPM_BUILD_COMMAND } from "./maelstrom-commands.ts";
+import { exercises, getTestOptions } from "./exercises.ts";
+import { renderProcessSection, renderTestSection } from "./library-readme.ts";
+import { LIBRARY_BUILD_OUTPUT } from "./maelstrom-commands.ts";
 import { renderServiceComment, SERVICE_OF_WORKLOAD } from "./service-comment.ts";
+import { renderUnitTest } from "./unit-test.ts";
 
 /** The libraries go in both folders, as if `npm install` had copied them from `vendor` to `node_modules`. */
 const PACKAGE_FOLDERS = ["vendor", "node_modules/@gossip-glomers"];
@@ -36,10 +38,10 @@ export interface Project {
   readonly testCommand: string;
   /** Runs the node's first challenge, in the new folder. Null if no challenge uses the workload. */
   readonly challengeCommand: string | null;
-  /** The same test in virtual time. Null if the language cannot run there. */
+  /** The same test in virtual time. Null if the language cannot run there, or `testCommand` does. */
   readonly virtualTestCommand: string | null;
-  /** Searches for races and deadlocks. Null unless the language is Go or Rust. */
-  readonly sweepCommand: string | null;
+  /** Empty unless the language is Go or Rust. */
+  readonly sweepOffers: readonly SweepOffer[];
 }
 
 /**
@@ -55,23 +57,25 @@ export function planProject(
   isEmpty = false,
 ): Project {
   const language = getTemplate(name);
-  const cliName = cliNames.here;
-  const { buildCommand } = language;
+  const part = PARTS.find((part) => getOfficialOptions(part).workload === workload);
+  const options = getTestOptions(workload, isEmpty);
   const folderWithSlash = folder.replace(/\/*$/, "/");
+  const buildTestCommand = (flag: string, file: string): string =>
+    `${cliNames.here} test -w ${workload} ${flag} ${shellQuote(folderWithSlash + file)} ${options}`;
+  const { buildCommand } = language;
   const buildPrefix =
     buildCommand === null ? "" : `(cd ${shellQuote(folderWithSlash)} && ${buildCommand}) && `;
-  const subjectOptions = `-w ${workload} --bin ${shellQuote(folderWithSlash + language.program)}`;
-  const testCommand = `${buildPrefix}${cliName} test ${subjectOptions} ${exercises[workload].options}`;
-  const virtualTestCommand =
-    language.module === null
-      ? null
-      : `${cliName} test -w ${workload} --module ${shellQuote(folderWithSlash + language.module)} ${exercises[workload].options}`;
-  const isSingleNode = exercises[workload].options.includes("--node-count 1 ");
-  const sweepCommand =
+  const binCommand = buildPrefix + buildTestCommand("--bin", language.program);
+  const moduleCommand = language.module === null ? null : buildTestCommand("--module", language.module);
+  // The library's first command uses `--module`, which needs no installation and accepts all of TypeScript.
+  const startsInVirtualTime = name === "library" && moduleCommand !== null;
+  const testCommand = startsInVirtualTime ? moduleCommand : binCommand;
+  const virtualTestCommand = startsInVirtualTime ? null : moduleCommand;
+  const program = { file: folderWithSlash, args: [] };
+  const sweepOffers =
     name === "go" || name === "rust"
-      ? buildSweepCommand(workload, isSingleNode, { file: folderWithSlash, args: [] }, cliName)
-      : null;
-  const part = PARTS.find((part) => getOfficialOptions(part).workload === workload);
+      ? listSweepOffers(chooseSweptTest(workload, options, part), program, cliNames.here)
+      : [];
   const challengeCommand = part === undefined ? null : `${cliNames.inFolder} challenges ${part.id} --watch`;
 
   const files = new Map<string, readonly FilePart[]>();
@@ -90,10 +94,19 @@ export function planProject(
     files.set(file, [{ template: `${name}/${file.replace(/^\./, "")}` }]);
   }
   if (hasUnitTest) files.set("conversation.json", [{ template: `conversations/${workload}.json` }]);
-  const commands = { testCommand, challengeCommand, virtualTestCommand, sweepCommand };
-  const readme = renderReadme(language, workload, commands, { isEmpty, hasUnitTest });
-  const maelstromSection = name === "library" ? [{ text: renderMaelstromSection(workload) }] : [];
-  files.set("README.md", [{ text: readme }, ...maelstromSection, { template: `${name}/guide.md` }]);
+  const commands = { testCommand, challengeCommand, virtualTestCommand, sweepOffers };
+  const opening = {
+    text: renderReadme(language, workload, commands, { isEmpty, hasUnitTest, startsInVirtualTime }),
+  };
+  const guide = { template: `${name}/guide.md` };
+  if (name === "library") {
+    const realTimeCommand = `${cliNames.inFolder} test -w ${workload} --bin ${LIBRARY_BUILD_OUTPUT} ${options}`;
+    const processSection = { text: renderProcessSection(workload, realTimeCommand) };
+    files.set("server.test.ts", [{ text: renderUnitTest(workload, isEmpty) }]);
+    files.set("README.md", [opening, processSection, guide, { text: renderTestSection(workload, options) }]);
+  } else {
+    files.set("README.md", [opening, guide]);
+  }
   const folders = new Map<string, string>();
   for (const parent of name === "library" ? PACKAGE_FOLDERS : []) {
     folders.set(parent, "library/vendor");
@@ -107,29 +120,43 @@ export function planProject(
   return { files, folders, ...commands };
 }
 
+/** Returns the challenge's first part, or the README's test if no challenge uses the workload. */
+function chooseSweptTest(workload: WorkloadName, options: string, part: Part | undefined): TestOptions {
+  if (part !== undefined) return getRequiredOptions(part);
+  return parseTestArguments(["-w", workload, ...options.split(" "), "--module", "."]);
+}
+
 const OPTION_MEANINGS: Readonly<Record<string, string>> = {
   "--rate": "is the number of requests per second",
   "--time-limit": "is how many seconds the clients send requests",
   "--recovery": "is the pause before the final reads, in seconds",
+  "--consistency-models": "names the guarantee that the transactions must give",
   "--availability total": "requires that every request succeeds",
   "--nemesis partition": "partitions the network from time to time",
 };
 
-function explainOptions(options: string): string {
-  const sentences = [
-    "`-w` names the workload, and `--bin` runs the node as ordinary processes, in real time.",
-  ];
+function explainOptions(options: string, isVirtualTime: boolean): string {
+  const clock = isVirtualTime
+    ? "`--module` runs the node in virtual time, a simulated clock that never waits"
+    : "`--bin` runs the node as ordinary processes, in real time";
+  const sentences = [`\`-w\` names the workload, and ${clock}.`];
   for (const [option, meaning] of Object.entries(OPTION_MEANINGS)) {
     if (options.includes(option)) sentences.push(`\`${option}\` ${meaning}.`);
   }
   return sentences.join(" ");
 }
 
+interface ReadmeFacts {
+  readonly isEmpty: boolean;
+  readonly hasUnitTest: boolean;
+  readonly startsInVirtualTime: boolean;
+}
+
 function renderReadme(
   language: Language,
   workload: WorkloadName,
-  { testCommand, challengeCommand, virtualTestCommand, sweepCommand }: Omit<Project, "files" | "folders">,
-  { isEmpty, hasUnitTest }: { readonly isEmpty: boolean; readonly hasUnitTest: boolean },
+  { testCommand, challengeCommand, virtualTestCommand, sweepOffers }: Omit<Project, "files" | "folders">,
+  { isEmpty, hasUnitTest, startsInVirtualTime }: ReadmeFacts,
 ): string {
   const unitTest = hasUnitTest
     ? ` In this folder, \`${language.unitTestCommand}\` runs the node's first test.`
@@ -144,7 +171,7 @@ function renderReadme(
     virtualTestCommand === null
       ? ""
       : `With \`--module\` in place of \`--bin\`, the test uses virtual time, a simulated clock that never waits. Such a run can be repeated exactly:\n\n    ${virtualTestCommand}\n\n`;
-  const sweep = sweepCommand === null ? "" : `${SWEEP_OFFER}:\n\n    ${sweepCommand}\n\n`;
+  const sweep = sweepOffers.map(({ purpose, command }) => `${purpose}:\n\n    ${command}\n\n`).join("");
   const challenge =
     challengeCommand === null
       ? ""
@@ -155,29 +182,10 @@ function renderReadme(
 
     ${testCommand}
 
-${explainOptions(exercises[workload].options)} Add \`--watch\` to test again after each ${trigger}.${unitTest}
+${explainOptions(getTestOptions(workload, isEmpty), startsInVirtualTime)} Add \`--watch\` to test again after each ${trigger}.${unitTest}
 
 ${virtualTime}${sweep}${next}
 
 \`glomers workloads ${workload}\` prints the JSON of this workload's messages. \`glomers workloads seq-kv\` and \`glomers workloads lin-kv\` print the messages of the key-value stores that a node may use.
-`;
-}
-
-/** On Maelstrom, `lin-kv` needs two clients for each node, and enough requests for some `cas` to succeed. */
-const OPTIONS_WITHOUT_CHALLENGE = "--node-count 1 --concurrency 2n --rate 100 --time-limit 10";
-
-function renderMaelstromSection(workload: WorkloadName): string {
-  const parts = PARTS.filter((part) => part.limit !== null && getOfficialOptions(part).workload === workload);
-  const lines = parts.flatMap(({ id, args }) => [`# Challenge ${id}`, buildMaelstromCommand(args)]);
-  if (parts.length === 0) lines.push(buildMaelstromCommand(`-w ${workload} ${OPTIONS_WITHOUT_CHALLENGE}`));
-  return `## On Maelstrom
-
-[Maelstrom](https://fly.io/dist-sys/1/), the challenges' official tester, starts each node from an executable file. Run this command in this folder, and again after each change. It writes \`${LIBRARY_BUILD_OUTPUT}\`, which runs on Node 26.13 or newer:
-
-    ${NPM_BUILD_COMMAND}
-
-Then test that file, with Maelstrom's folder in place of MAELSTROM:
-
-${lines.map((line) => `    ${line}`).join("\n")}
 `;
 }

@@ -1,17 +1,74 @@
 /** Suggests `sweep` for Go and Rust programs, because one passing run says little about races. */
-import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
+import { getOfficialOptions, hasDemand, type Part } from "@gossip-glomers/challenges";
+import {
+  MAX_FAST_LATENCY_MS,
+  type Subject,
+  shellQuote,
+  type TestOptions,
+  toSubjectArguments,
+} from "@gossip-glomers/engine";
 
-export const SWEEP_OFFER = "Search for races and deadlocks, with many seeds and random faults";
+/** The highest rate that a sweep chooses by default. */
+const MAX_SWEEP_RATE = 50;
 
-/** @param isSingleNode - whether the program is written for one node, so that a cluster would fail anyway */
-export function buildSweepCommand(
-  workload: string,
-  isSingleNode: boolean,
-  { file, args, env = {} }: Pick<Subject, "file" | "args" | "env">,
-  cliName: string,
-): string {
-  const words = ["sweep", "-w", workload, ...toSubjectArguments({ kind: "module", file, env })];
-  if (isSingleNode) words.push("--node-counts", "1");
-  if (args.length > 0) words.push("--", ...args);
-  return [cliName, ...words.map(shellQuote)].join(" ");
+export interface SweepOffer {
+  readonly purpose: string;
+  readonly command: string;
+}
+
+type Program = Pick<Subject, "file" | "args" | "env">;
+
+/** Returns the options of the test that a part's solution must pass, with the partitions that its page asks for. */
+export function getRequiredOptions(part: Part): TestOptions {
+  const official = getOfficialOptions(part);
+  return hasDemand(part, "partition tolerance") ? { ...official, nemesis: ["partition"] } : official;
+}
+
+/**
+ * Returns a sweep that varies only the timing of a test, so that it passes any node that is correct for that
+ * test. For a cluster, a second sweep adds the faults that such a node need not survive.
+ */
+export function listSweepOffers(test: TestOptions, program: Program, cliName: string): readonly SweepOffer[] {
+  function buildCommand(options: readonly string[]): string {
+    const { file, args, env = {} } = program;
+    const words = ["sweep", "-w", test.workload, ...toSubjectArguments({ kind: "module", file, env })];
+    words.push(...listClusterArguments(test), ...options);
+    if (args.length > 0) words.push("--", ...args);
+    return [cliName, ...words.map(shellQuote)].join(" ");
+  }
+  const offers = [
+    {
+      purpose: "Search for races and deadlocks, with many seeds",
+      command: buildCommand(listConditionArguments(test)),
+    },
+  ];
+  if (test.nodes.length > 1) {
+    offers.push({
+      purpose: "Add harsher faults, such as duplicated messages, which a correct solution may not survive",
+      command: buildCommand([]),
+    });
+  }
+  return offers;
+}
+
+/** Keeps the test's nodes, clients and consistency models, on which a correct node may rely. */
+function listClusterArguments(test: TestOptions): readonly string[] {
+  const { workload, nodes, concurrency, consistencyModels } = test;
+  const args = ["--node-counts", String(nodes.length), "--concurrency", String(concurrency)];
+  if (workload.startsWith("txn-")) args.push("--consistency-models", consistencyModels.join(","));
+  return args;
+}
+
+/** Keeps the test's faults, load and network. As in the extra tests, a little latency lets requests overlap. */
+function listConditionArguments({ nemesis, latencyMs, rate }: TestOptions): readonly string[] {
+  const faults = nemesis.includes("partition") ? "partition" : "none";
+  const args = [
+    "--faults",
+    faults,
+    "--latencies",
+    String(Math.max(latencyMs, MAX_FAST_LATENCY_MS)),
+    "--fifo",
+  ];
+  if (rate < MAX_SWEEP_RATE) args.push("--rate", String(rate));
+  return args;
 }

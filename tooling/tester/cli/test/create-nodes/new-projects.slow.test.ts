@@ -1,18 +1,27 @@
 /** The projects that `glomers new` creates must work without changes. */
 import { execFile, spawnSync } from "node:child_process";
-import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  copyFileSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { promisify } from "node:util";
+import { promisify, stripVTControlCharacters } from "node:util";
 import { workloadNames } from "@gossip-glomers/engine";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, expect, it } from "vitest";
-import { createTempDirectory, fixture, glomers } from "../utils/glomers.ts";
+import { createTempDirectory, environment, fixture, glomers } from "../utils/glomers.ts";
 import { canTest } from "../utils/languages.ts";
 import { RECENT_METHODS, runNew } from "../utils/new-projects.ts";
 
 const run = promisify(execFile);
+const VITEST = join(import.meta.dirname, "../../node_modules/vitest");
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
 
@@ -117,7 +126,8 @@ it.skipIf(!hasGo)(
 async function checkTypes(files: readonly string[]): Promise<string> {
   const settings = JSON.parse(readFileSync(join(dirname(files[0] ?? ""), "tsconfig.json"), "utf8"));
   const typeRoots = [join(import.meta.dirname, "../../node_modules/@types")];
-  const compilerOptions = { ...settings.compilerOptions, typeRoots, noEmit: true };
+  const paths = { vitest: [join(VITEST, "dist/index.d.ts")] };
+  const compilerOptions = { ...settings.compilerOptions, typeRoots, paths, noEmit: true };
   writeFileSync(join(directory.path, "tsconfig.json"), JSON.stringify({ compilerOptions, files }));
   const typescript = createRequire(import.meta.url).resolve("typescript/package.json");
   const tsc = join(typescript, "../bin/tsc");
@@ -128,11 +138,11 @@ async function checkTypes(files: readonly string[]): Promise<string> {
 }
 
 it.each([
-  ["node.ts", []],
-  ["bin.ts", ["--library"]],
+  ["node.ts", [], []],
+  ["bin.ts", ["--library"], ["server.test.ts"]],
 ])(
   "the TypeScript templates with %s type-check, and so do recent methods and their README's example",
-  async (file, flags) => {
+  async (file, flags, tests) => {
     const create = (workload: WorkloadName, ...more: string[]) =>
       runNew(directory, [file, workload, ...more].join("-"), "ts", workload, ...flags, ...more);
     const folders = await Promise.all([
@@ -143,11 +153,37 @@ it.each([
     const [, example = "no example"] =
       /```ts\n(.*?)```/s.exec(readFileSync(join(first, "README.md"), "utf8")) ?? [];
     writeFileSync(join(first, "example.ts"), example + RECENT_METHODS);
-    expect(
-      await checkTypes([join(first, "example.ts"), ...folders.map((folder) => join(folder, file))]),
-    ).toBe("");
+    const sources = folders.flatMap((folder) => [file, ...tests].map((name) => join(folder, name)));
+    expect(await checkTypes([join(first, "example.ts"), ...sources])).toBe("");
   },
 );
+
+it("the unit test of a project on our library passes, for every workload and for an empty node", async () => {
+  for (const workload of workloadNames)
+    await runNew(directory, `tested/${workload}`, "ts", workload, "--library");
+  await runNew(directory, "tested/empty", "ts", "kafka", "--library", "--empty");
+  const cwd = join(directory.path, "tested");
+  symlinkSync(dirname(VITEST), join(cwd, "node_modules"));
+  const args = [join(VITEST, "vitest.mjs"), "run", "--no-isolate", "--maxWorkers=1"];
+  const { stdout } = await run(process.execPath, args, { cwd, env: environment });
+  expect(stripVTControlCharacters(stdout)).toContain(`${workloadNames.length + 1} passed | 1 skipped`);
+});
+
+it.each([
+  ["named/kafka", "kafka"],
+  ["named/txn", "txn-rw-register"],
+  ["named/unique-ids/", "unique-ids"],
+  ["named/lin-kv", "lin-kv"],
+  ["named/my-node", "echo"],
+  ["named/second -w txn", "txn-rw-register"],
+  ["named/broadcast -w g-set", "g-set"],
+])("glomers new %s makes a node for %s", async (line, workload) => {
+  const [folder = "", ...flags] = line.split(" ");
+  await glomers(directory.path, "new", folder, ...flags);
+  expect(readFileSync(join(directory.path, folder, "README.md"), "utf8")).toContain(
+    `workload \`${workload}\``,
+  );
+});
 
 it.skipIf(!canTest("ruby"))("the Ruby project's test passes in a path with a space", async () => {
   const folder = await runNew(directory, "my ruby node", "ruby", "echo");

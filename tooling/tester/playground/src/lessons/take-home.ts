@@ -49,7 +49,7 @@ function createReadme(step: Step): string {
 The README of the playground's repository says how to install \`glomers\`, which needs Node 26.13 or newer. This folder needs no
 installation: the packages that the node imports are in \`vendor\`, and \`node_modules\` has a copy of them.
 
-You may also try the node on Maelstrom, the challenges' official tester, which needs a compiled program. With its folder for MAELSTROM, run:
+You may also try the node on Maelstrom, the challenges' official tester. With its folder for MAELSTROM, run:
 
     npm install && npm run build
     MAELSTROM/maelstrom test ${maelstromOptions}

@@ -12,7 +12,7 @@ import {
   wrapText,
 } from "@gossip-glomers/report/terminal";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
-import { getTestArguments, getWorkload, listNodes } from "@gossip-glomers/runner/parts/part-options";
+import { getTestArguments } from "@gossip-glomers/runner/parts/part-options";
 import { buildCheckCommand } from "../../print/print-run.ts";
 import { formatSubject } from "../../program/describe-program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
@@ -23,7 +23,7 @@ import {
   layOutOffer,
 } from "../../terminal/command-layout.ts";
 import type { Context } from "../../terminal/context.ts";
-import { buildSweepCommand, SWEEP_OFFER } from "../../terminal/sweep-offer.ts";
+import { getRequiredOptions, listSweepOffers } from "../../terminal/sweep-offer.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import {
   findLastMissedPart,
@@ -74,9 +74,8 @@ export function concludePass(
     lines.push(...wrapText(`${assurance}${REAL_TIME_NOTE}${offer}`, context.output.columns), ...command);
   }
   if (program.language?.offersSweep === true) {
-    const isSingleNode = listNodes(last).length === 1;
-    const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
-    lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
+    for (const { purpose, command } of listSweepOffers(getRequiredOptions(last), subject, getCliName()))
+      lines.push(layOutOffer(`${purpose}:`, command, context.output));
   }
   if (context.watch?.hasKeys) return lines;
 
