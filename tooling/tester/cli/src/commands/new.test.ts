@@ -34,14 +34,16 @@ it("the counter's template says that it does not pass yet, unless its handlers a
   expect((await create("empty-counter", "--empty")).out).not.toContain(shortcoming);
 });
 
-it.each(workloadNames.filter((name) => name !== "echo"))(
-  "a folder named %s gets a node for echo, and the output names the option for that workload",
-  async (name) => {
-    const { out } = await glomers(directory.path, "new", `named/${name}/`);
-    expect(out).toContain("contains a node for echo");
-    expect(out).toContain(`add -w ${name} to your command`);
-  },
-);
+it.each([
+  ...workloadNames.map((name) => [`named/${name}/`, name]),
+  ["named/txn", "txn-rw-register"],
+  ["named/my-node", "echo"],
+  ["named/second -w txn", "txn-rw-register"],
+  ["other/broadcast -w g-set", "g-set"],
+])("glomers new %s makes a node for %s", async (line, workload) => {
+  const { out } = await glomers(directory.path, "new", ...line.split(" "));
+  expect(out).toContain(`contains a node for ${workload} in`);
+});
 
 it.each(["quiet/echo", "quiet/my-node", "quiet/kafka -w kafka", "quiet/broadcast -w echo"])(
   "new %s suggests no other workload",

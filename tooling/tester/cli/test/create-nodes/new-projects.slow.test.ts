@@ -169,22 +169,6 @@ it("the unit test of a project on our library passes, for every workload and for
   expect(stripVTControlCharacters(stdout)).toContain(`${workloadNames.length + 1} passed | 1 skipped`);
 });
 
-it.each([
-  ["named/kafka", "kafka"],
-  ["named/txn", "txn-rw-register"],
-  ["named/unique-ids/", "unique-ids"],
-  ["named/lin-kv", "lin-kv"],
-  ["named/my-node", "echo"],
-  ["named/second -w txn", "txn-rw-register"],
-  ["named/broadcast -w g-set", "g-set"],
-])("glomers new %s makes a node for %s", async (line, workload) => {
-  const [folder = "", ...flags] = line.split(" ");
-  await glomers(directory.path, "new", folder, ...flags);
-  expect(readFileSync(join(directory.path, folder, "README.md"), "utf8")).toContain(
-    `workload \`${workload}\``,
-  );
-});
-
 it.skipIf(!canTest("ruby"))("the Ruby project's test passes in a path with a space", async () => {
   const folder = await runNew(directory, "my ruby node", "ruby", "echo");
   const { status, stderr } = spawnSync("ruby", [join(folder, "node_test.rb")], { encoding: "utf8" });
