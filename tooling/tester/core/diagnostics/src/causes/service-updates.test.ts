@@ -23,27 +23,24 @@ test.each<{ stored: ExactJson; next: ExactJson }>([
 });
 
 test.each([
-  ["read", `n0's read did not find key "sum" in seq-kv.`],
-  ["cas", `n0's cas, without create_if_not_exists, did not find key "sum" in seq-kv.`],
-])(
-  "a missing key that is passed on to a client is put down to the last call, without advice: %s",
-  (type, text) => {
-    const builder = new RunBuilder();
-    const error = { type: "error", code: 20, text: "key does not exist" };
-    const add = builder.call("n0", { type: "add", delta: 1 });
-    for (const [index, each] of ["read", type].entries()) {
-      builder.send("n0", "seq-kv", { type: each, key: "sum", msg_id: index });
-      builder.send("seq-kv", "n0", { ...error, in_reply_to: index });
-    }
-    const replyId = builder.sendReply(add, error);
-    const run = runOfEvents(builder.events);
-    const request = run.messages.get(add.request);
-    const reply = run.messages.get(replyId);
-    const cause = request && reply && explainForwardedRefusal(run, request, reply);
-    expect(render(cause?.facts ?? [])).toBe(text);
-    expect(cause?.advice).toBeUndefined();
-  },
-);
+  ["read", `n0's read did not find key "sum" in seq-kv.`, { id: "advice-default-for-missing-key" }],
+  ["cas", `n0's cas, without create_if_not_exists, did not find key "sum" in seq-kv.`, undefined],
+])("a missing key that is passed on to a client is put down to the last call: %s", (type, text, advice) => {
+  const builder = new RunBuilder();
+  const error = { type: "error", code: 20, text: "key does not exist" };
+  const add = builder.call("n0", { type: "add", delta: 1 });
+  for (const [index, each] of ["read", type].entries()) {
+    builder.send("n0", "seq-kv", { type: each, key: "sum", msg_id: index });
+    builder.send("seq-kv", "n0", { ...error, in_reply_to: index });
+  }
+  const replyId = builder.sendReply(add, error);
+  const run = runOfEvents(builder.events);
+  const request = run.messages.get(add.request);
+  const reply = run.messages.get(replyId);
+  const cause = request && reply && explainForwardedRefusal(run, request, reply);
+  expect(render(cause?.facts ?? [])).toBe(text);
+  expect(cause?.advice).toEqual(advice && expect.objectContaining(advice));
+});
 
 test("a cas that succeeds against an old state of seq-kv is neither a change nor the value held", () => {
   const run = new RunBuilder();

@@ -21,6 +21,7 @@ import {
 } from "@gossip-glomers/trace";
 import { listHandlerCalls } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
+import { clientsExpectStateErrors } from "../evidence/operations.ts";
 import { traceCalls } from "../evidence/request-trail.ts";
 import { KEY_DOES_NOT_EXIST, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
@@ -176,10 +177,16 @@ export function explainForwardedRefusal(
     .findLast((call) => isDuringRequest(call) && repeatsError(errorReply, call.reply));
   if (refusal === undefined) return undefined;
   if (hasFailedPrecondition(refusal)) return describeRefusedCas(refusal);
-  const { node, service, type, key } = refusal;
+  const staleRead = refusal.type === "read" ? explainStaleServiceRead(refusal) : undefined;
+  return staleRead ?? describeMissingKey(run, refusal);
+}
+
+function describeMissingKey(run: Run, { node, service, type, key, request, reply }: ServiceCall): Cause {
   const fact = phrase("key-not-found", { node, service, type, key: { json: key } });
-  const staleRead = type === "read" ? explainStaleServiceRead(refusal) : undefined;
-  return staleRead ?? { facts: [fact], cited: [refusal.request, refusal.reply] };
+  // The fact about a cas already names its remedy.
+  const needsDefault = type === "read" && !clientsExpectStateErrors(run);
+  const advice = needsDefault ? phrase("advice-default-for-missing-key", { service }) : undefined;
+  return { facts: [fact], cited: [request, reply], advice };
 }
 
 function hasMissedKey({ reply }: ServiceCall): boolean {

@@ -41,3 +41,11 @@ export function findReplyingNode(run: Run, operation: Operation | undefined): st
   if (operation === undefined) return null;
   return senderOf(exchangeOf(run, operation.index).reply) ?? findAskedNode(run, operation) ?? null;
 }
+
+/**
+ * Whether a client may ask for a key that is missing or has another value, and so expects errors 20 to 22.
+ * That is true of a key-value workload, and may be true of a custom one.
+ */
+export function clientsExpectStateErrors({ history, replies }: Run): boolean {
+  return replies !== undefined || history.some(({ f }) => f === "write" || f === "cas");
+}

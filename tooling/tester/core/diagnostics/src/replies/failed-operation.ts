@@ -12,7 +12,8 @@
  * 5. The history records some other error.
  * 6. The node gave no reply, or no reason.
  *
- * These are facts about one operation, and carry no advice: a correct node may fail in each of these ways.
+ * These are facts about one operation, and carry no advice: a correct node may fail in each of these ways. The
+ * exception is a service's error that the node passed on to a client that cannot use it.
  */
 
 import { isTimeout, MAX_KILL_DELAY_NS } from "@gossip-glomers/checkers";
@@ -37,9 +38,10 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import type { CaseDraft } from "../cases/build-case.ts";
+import { explainForwardedRefusal } from "../causes/service-updates.ts";
 import { locateErrorReply } from "../crashes/crash.ts";
 import { findOnlyInput } from "../evidence/handler-exchanges.ts";
-import { operationMessageIds } from "../evidence/operations.ts";
+import { clientsExpectStateErrors, operationMessageIds } from "../evidence/operations.ts";
 import { traceCalls } from "../evidence/request-trail.ts";
 import { classifyFailure, findErrorReply } from "../exceptions/client-failure.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
@@ -51,7 +53,7 @@ import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { historyValue, type Params, type Phrase, type PhraseOf, phrase } from "../wording/phrase.ts";
 
-interface CauseWithSteps extends Pick<CaseDraft, "lines"> {
+interface CauseWithSteps extends Pick<CaseDraft, "lines" | "advice"> {
   readonly facts: readonly Phrase[];
   readonly steps: readonly Step[];
 }
@@ -113,6 +115,9 @@ export function findReasonOfFailure(run: Run, completion: Operation): CauseWithS
   const outcome = describeErrorOutcome(run, completion);
   if (outcome !== null) {
     const failure = phrase("replied-with-failure", { node: senderOf(reply) ?? node, outcome });
+    const refusal = request && reply && explainForwardedRefusal(run, request, reply);
+    if (refusal !== undefined && !clientsExpectStateErrors(run))
+      return { facts: [failure, ...refusal.facts], advice: refusal.advice, steps: draw(refusal) };
     const thrown = locateErrorReply(run, reply);
     return { ...thrown, facts: [failure, ...(thrown?.facts ?? [])], steps: draw() };
   }

@@ -89,7 +89,7 @@ function explainNeverOk(
         ...(isBeforeFinalPhase && { isBeforeFinalPhase }),
       }),
       facts,
-      advice: wasMostlyDown ? RESTART_SOONER : undefined,
+      advice: wasMostlyDown ? RESTART_SOONER : explanation.advice,
       steps: [...explanation.steps, ...exchangeSteps],
       // The choice of example must not make two runs look like different failures.
       signature: "first-to-fail",
