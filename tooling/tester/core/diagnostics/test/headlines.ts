@@ -71,6 +71,7 @@ interface Promised {
   "in-reply-to-is-string": { node: string; type: string; excerpt: string };
   "in-reply-to-missing": { node: string; type: string };
   "in-reply-to-wrong": { node: string; type: string; excerpt: string };
+  "input-printed": { node: string };
   "invalid-from-either-start": { initialValue: Value };
   "invariant-broken": { name: string };
   "invariant-violated": { message: string };

@@ -23,15 +23,17 @@ import {
 import type { CaseDraft } from "../cases/build-case.ts";
 import { explainExit } from "../crashes/crash.ts";
 import { findPrecedingInput } from "../evidence/request-trail.ts";
+import type { EventStep } from "../finding/story.ts";
 import { findLoggedError } from "../logs/stack-trace.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { explainExcessiveOutput } from "../triage/excessive-output.ts";
 import { capitalize } from "../wording/english.ts";
-import { firstWords, quoteExcerpt, removeColours } from "../wording/excerpts.ts";
+import { firstWords, quoteStart, removeColours } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { formatViolation, parseJsonPointer, rewordViolation } from "../wording/violations.ts";
 import { explainBrokenInvariant } from "./broken-invariant.ts";
 import { explainLateReply } from "./late-reply.ts";
+import { findPrintedInput, type PrintedInput } from "./printed-input.ts";
 import { explainUnterminatedReply } from "./unterminated-reply.ts";
 
 const MUTED = phrase("advice-maelstrom-mutes-node");
@@ -47,6 +49,8 @@ const MAX_ENVELOPE_ERROR_WORDS = 12;
 /** Explains one node fault, and quotes the node's output in `details`. */
 export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
   const { node, at, fault } = event;
+  const printed = findPrintedInput(run, event);
+  if (printed !== undefined) return explainPrintedInput(run, event, printed);
   switch (fault.fault) {
     case "not-json":
       return explainNonJsonLine(run, event, fault.line, fault.reason);
@@ -57,7 +61,7 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
     }
     case "unknown-address": {
       const isSender = isSource(fault.address, fault.line);
-      const address = quoteExcerpt(fault.address, MAX_ADDRESS_WORDS);
+      const address = quoteStart(fault.address, MAX_ADDRESS_WORDS);
       return {
         ...showLine(run, event, fault.line),
         headline: phrase(isSender ? "source-unknown" : "destination-unknown", { node, address }),
@@ -102,6 +106,21 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
         `explainFault: the count of ${node}'s ${fault.of} faults has no explanation of its own`,
       );
   }
+}
+
+function explainPrintedInput(run: Run, event: NodeFaultEvent, { line, input }: PrintedInput): CaseDraft {
+  const { node, at } = event;
+  const messages = input === undefined ? [] : [input];
+  const step = drawPrint(run, event, line);
+  // Unlike a line that sent a message to a wrong address, this line is the mistake itself.
+  const visit = step.source && { ...step.source, node, by: at };
+  return {
+    headline: phrase("input-printed", { node }),
+    advice: phrase("advice-log-to-stderr"),
+    steps: listWitnessSteps(run, { messages, symptom: { ...step, ...(visit && { visit }) } }),
+    details: [phrase("detail-output", { stream: "stdout", line })],
+    messages: messages.map(({ id }) => id),
+  };
 }
 
 /**
@@ -187,7 +206,7 @@ function explainUnquotedLine(run: Run, { node, at }: NodeFaultEvent, unquoted: U
 function explainLogLine(run: Run, event: NodeFaultEvent, line: string): CaseDraft {
   const { node } = event;
   const evidence = showLine(run, event, line);
-  const excerpt = quoteExcerpt(line, MAX_LINE_WORDS);
+  const excerpt = quoteStart(line, MAX_LINE_WORDS);
   return {
     ...evidence,
     headline: phrase("stdout-has-text", { node }),
@@ -245,20 +264,25 @@ type LineEvidence = Required<Pick<CaseDraft, "steps" | "details" | "messages">>;
  * message first.
  */
 function showLine(run: Run, event: NodeFaultEvent, line: string): LineEvidence {
-  const { node, at, fault } = event;
-  // Order by position, because all setup events are at time 0.
-  const printedAt = run.events.indexOf(event);
-  const input = findPrecedingInput(run, node, printedAt);
-  const prints = phrase("step-prints", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) });
-  const source = fault.fault === "unknown-address" ? fault.source : undefined;
+  const { node } = event;
+  const input = findPrecedingInput(run, node, run.events.indexOf(event));
   return {
     steps: listWitnessSteps(run, {
       messages: input === undefined ? [] : [input],
-      symptom: { role: "answer", phrase: prints, at, node, position: printedAt, ...(source && { source }) },
+      symptom: drawPrint(run, event, line),
     }),
     details: [phrase("detail-output", { stream: "stdout", line })],
     messages: findIntendedRequests(run, node, line),
   };
+}
+
+function drawPrint(run: Run, event: NodeFaultEvent, line: string): EventStep {
+  const { node, at, fault } = event;
+  const prints = phrase("step-prints", { node, excerpt: quoteStart(line, MAX_LINE_WORDS) });
+  const source = fault.fault === "unknown-address" ? fault.source : undefined;
+  // Order by position, because all setup events are at time 0.
+  const position = run.events.indexOf(event);
+  return { role: "answer", phrase: prints, at, node, position, ...(source && { source }) };
 }
 
 /**

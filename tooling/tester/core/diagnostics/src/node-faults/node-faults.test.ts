@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";
 import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
+import { RunBuilder } from "../../test/run-builder.ts";
 
 const STRICT = { maelstromCompat: false };
 
@@ -200,6 +201,36 @@ The first such line from n0 is "got an echo!". After such a line, Maelstrom itse
     expect(findings).toMatchObject([{ node: "n0", story: { headline } }]);
     expect(findings[0]?.story.because).toContain(because);
     expect(valid).toBe(fault.fault === "flood" || fault.fault === "trailing-text");
+  });
+
+  const INIT = { type: "init", msg_id: 1 };
+
+  test.each<NodeFault>([
+    { fault: "unknown-address", line: JSON.stringify({ src: "c0", dest: "n0", body: INIT }), address: "c0" },
+    { fault: "late-reply", line: "", client: "c0", request: 1, isTimeRough: true },
+  ])("Maelstrom's $fault blames the print, if the node has printed its input", (fault) => {
+    const builder = new RunBuilder();
+    builder.send("c0", "n0", INIT);
+    builder.send("c0", "n0", INIT);
+    builder.fault("n0", fault);
+    const { findings } = checkNodeFaults({ ...runOfEvents(builder.events), isReconstructed: true }, STRICT);
+    expect(findings).toMatchObject([{ story: { phrases: { headline: { id: "input-printed" } } } }]);
+  });
+
+  test("a reply whose src and dest were not swapped is not taken for printed input", () => {
+    const builder = new RunBuilder();
+    builder.send("c0", "n0", INIT);
+    const line = JSON.stringify({ src: "c0", dest: "n0", body: { type: "init_ok", in_reply_to: 1 } });
+    builder.fault("n0", { fault: "unknown-address", line, address: "c0" });
+    const { findings } = checkNodeFaults(runOfEvents(builder.events), STRICT);
+    expect(findings).toMatchObject([{ story: { phrases: { headline: { id: "source-unknown" } } } }]);
+  });
+
+  test("a debug print quotes its label", () => {
+    const script = new Script();
+    const line = "trace-7: a line has arrived, and the node will now decode it";
+    script.fault(5, "n0", { fault: "not-json", line, reason: "Unexpected token" });
+    expect(check(script).findings[0]?.story.because).toContain('"trace-7: a line');
   });
 
   test("a late reply shows the request and the latency", () => {

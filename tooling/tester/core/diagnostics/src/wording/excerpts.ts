@@ -45,12 +45,18 @@ export function abbreviateError(text: string, maxWords?: number): string {
   return wasCut ? firstWords(text.replace(ERROR_PREFIX, "… "), maxWords) : excerpt;
 }
 
-/**
- * Shortens the text with `abbreviateError`, and wraps it in double quotes unless it already contains a double
- * quote.
- */
+/** Quotes an error, shortened with `abbreviateError`. */
 export function quoteExcerpt(text: string, maxWords?: number): string {
-  const excerpt = abbreviateError(text, maxWords);
+  return addQuotes(abbreviateError(text, maxWords));
+}
+
+/** Quotes the first words of a text. A debug print begins with its label, which is what a user searches for. */
+export function quoteStart(text: string, maxWords?: number): string {
+  return addQuotes(firstWords(text, maxWords));
+}
+
+/** Wraps an excerpt in double quotes, unless it already contains one. */
+function addQuotes(excerpt: string): string {
   return excerpt.includes('"') ? excerpt : JSON.stringify(excerpt);
 }
 

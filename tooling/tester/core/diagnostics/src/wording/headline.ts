@@ -64,6 +64,7 @@ export type HeadlineId =
   | "in-reply-to-is-string"
   | "in-reply-to-missing"
   | "in-reply-to-wrong"
+  | "input-printed"
   | "invalid-from-either-start"
   | "invariant-broken"
   | "invariant-violated"

@@ -2,6 +2,7 @@ import { MUTING_FAULTS, type Nanoseconds, type NodeFault } from "@gossip-glomers
 import type { Clock } from "../clock/clock.ts";
 import { seconds } from "../vocabulary.ts";
 import type { HostEvents } from "./host.ts";
+import { PrintedInputDetector } from "./printed-input.ts";
 
 /** Faults of one kind beyond this number are only counted. */
 const MAX_REPORTS_PER_KIND = 5;
@@ -15,6 +16,7 @@ const GRACE_PERIOD_NS: Nanoseconds = seconds(5);
  */
 export class FaultReporter {
   readonly node: string;
+  readonly printedInput: PrintedInputDetector;
   readonly #events: HostEvents;
   readonly #muteOnFault: boolean;
   readonly #counts = new Map<string, number>();
@@ -23,6 +25,7 @@ export class FaultReporter {
 
   constructor(node: string, events: HostEvents, muteOnFault: boolean) {
     this.node = node;
+    this.printedInput = new PrintedInputDetector(node);
     this.#events = events;
     this.#muteOnFault = muteOnFault;
   }

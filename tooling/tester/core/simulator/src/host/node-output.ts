@@ -107,12 +107,14 @@ function findEnvelopeViolation(value: ExactJson): Violation | null {
 export function sendIfFaultless(
   value: ExactJson,
   network: SimulatedNetwork,
-  writer: string,
+  faults: FaultReporter,
   source?: SourceLocation,
 ): boolean {
   if (!isEnvelope(value) || !network.isAttached(value.src) || !network.isAttached(value.dest)) return false;
   const { src, dest, body = null } = value;
-  network.send({ src, dest, body }, source, writer);
+  const message = { src, dest, body };
+  if (faults.printedInput.detect(message)) return false;
+  network.send(message, source, faults.node);
   return true;
 }
 
@@ -134,6 +136,11 @@ export function sendOutputLine(
     return;
   }
   const { message, trailing } = output;
+  if (faults.printedInput.detect(message)) {
+    // Report the source as unknown, as Maelstrom does once the client has left.
+    faults.report(toUnknownAddressFault(message.src, quoteLine(line), source));
+    return;
+  }
   const body = bodies?.shareIfHeavy(message.body, line.length) ?? message.body;
   try {
     network.send({ src: message.src, dest: message.dest, body }, source, faults.node);
@@ -157,14 +164,16 @@ function toAddressFault(
   line: string,
   source: SourceLocation | undefined,
 ): NodeFault | null {
-  if (role === "source" || !isGone) {
-    const place = source && { source: { file: source.file, line: source.line } };
-    return { fault: "unknown-address", line, address, ...place };
-  }
+  if (role === "source" || !isGone) return toUnknownAddressFault(address, line, source);
   if (!isClient(address)) return null;
   const inReplyTo = isExactRecord(body) ? body.in_reply_to : null;
   const request = typeof inReplyTo === "number" ? inReplyTo : null;
   return { fault: "late-reply", line, client: address, request };
+}
+
+function toUnknownAddressFault(address: string, line: string, source: SourceLocation | undefined): NodeFault {
+  const place = source && { source: { file: source.file, line: source.line } };
+  return { fault: "unknown-address", line, address, ...place };
 }
 
 /**

@@ -19,6 +19,8 @@ export const FAULT_WORDING = {
     `${p.node} printed text to stdout, which is only for messages.`,
   "first-text-line": (p: { node: string; excerpt: string }): string =>
     `The first such line from ${p.node} is ${p.excerpt}.`,
+  "input-printed": (p: { node: string }): string =>
+    `${p.node} printed an incoming message to stdout, which is only for outgoing messages.`,
   "stdout-has-empty-line": (p: { node: string }): string => `${p.node} printed an empty line to stdout.`,
   "newlines-interleaved": (p: { node: string }): string =>
     `${p.node} printed two messages on one line, and then an empty line.`,
