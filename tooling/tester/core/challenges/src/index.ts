@@ -49,7 +49,7 @@ export {
   type LookUpMetrics,
   noOtherMetrics,
 } from "./grade.ts";
-export { listLimitWitness } from "./limit-witness.ts";
+export { findLimitWitness } from "./limit-witness.ts";
 export { IdleTrafficMeter, LatencyMeter, predictMessagesPerOp } from "./live-figures.ts";
 export {
   ANY_NODE,

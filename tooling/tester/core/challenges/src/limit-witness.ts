@@ -1,5 +1,10 @@
 /** Shows why a broadcast run missed a limit, by picking one value and a few messages that carried it. */
-import { type Arrival, pickSampleValues, traceValueRoutes } from "@gossip-glomers/diagnostics";
+import {
+  findLongestWait,
+  listPathToLast,
+  pickSampleValues,
+  traceValueRoutes,
+} from "@gossip-glomers/diagnostics";
 import type { Run, SendEvent } from "@gossip-glomers/trace";
 import type { Grade } from "./grade.ts";
 
@@ -9,32 +14,30 @@ import type { Grade } from "./grade.ts";
  */
 const MAX_CARRIERS = 7;
 
-/** Returns the ids of the messages to show. The list is empty if we cannot trace any value to all nodes. */
-export function listLimitWitness(run: Run, nodeCount: number, missed: Grade["missed"]): readonly number[] {
+interface LimitWitness {
+  /** The ids of the messages to show. Empty if we cannot trace any value to all nodes. */
+  readonly messages: readonly number[];
+  /** The id of the message whose sender kept the value waiting, if that explains a latency. */
+  readonly delayed?: number | undefined;
+}
+
+export function findLimitWitness(run: Run, nodeCount: number, missed: Grade["missed"]): LimitWitness {
   const measures = new Set(missed.map(({ measure }) => measure));
   const routes = traceValueRoutes(run);
   const samples = pickSampleValues(routes, nodeCount);
   const isOnlySlowest = measures.has("max latency") && !measures.has("median latency");
   const sample = samples.find(({ name }) => name === (isOnlySlowest ? "slowest" : "typical"));
-  if (sample === undefined) return [];
+  if (sample === undefined) return { messages: [] };
 
   const arrivals = routes.arrivalsOf(sample.value);
   const isSlow = measures.has("max latency") || measures.has("median latency");
-  if (isSlow) return listPathToLast(arrivals).map(({ id }) => id);
-  const request = arrivals.slice(0, 1).map(({ message }) => message);
-  return [...request, ...listBusiestNodesCarriers(routes.carriersOf(sample.value))].map(({ id }) => id);
-}
-
-/** Returns the chain of messages that carried the value from the client to the last node reached. */
-function listPathToLast(arrivals: readonly Arrival[]): readonly SendEvent[] {
-  const path: SendEvent[] = [];
-  let message = arrivals.at(-1)?.message;
-  while (message !== undefined && !path.includes(message)) {
-    path.unshift(message);
-    const sender = message.src;
-    message = arrivals.find(({ node }) => node === sender)?.message;
+  if (isSlow) {
+    const messages = listPathToLast(arrivals).map(({ message }) => message.id);
+    return { messages, delayed: findLongestWait(arrivals)?.message.id };
   }
-  return path;
+  const request = arrivals.slice(0, 1).map(({ message }) => message);
+  const carriers = listBusiestNodesCarriers(routes.carriersOf(sample.value));
+  return { messages: [...request, ...carriers].map(({ id }) => id) };
 }
 
 /**

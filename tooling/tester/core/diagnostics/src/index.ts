@@ -38,6 +38,8 @@ export { explainMessageCost } from "./performance/message-cost.ts";
 export { diagnoseOverload, diagnoseSlowStart } from "./performance/overload.ts";
 export {
   explainLatency,
+  findLongestWait,
+  listPathToLast,
   type Propagation,
   pickSampleValues,
   type SampleValue,

@@ -5,8 +5,8 @@
 
 import {
   describeInterference,
+  findLimitWitness,
   hasEndedInStorm,
-  listLimitWitness,
   type Verdict,
 } from "@gossip-glomers/challenges";
 import {
@@ -159,13 +159,13 @@ function planSourceLines(
   }
   if (evidence.problem !== null || verdict.violation !== null) return { limits, cited: "any message" };
   const { judged } = run.outcome;
-  const messages = listLimitWitness(judged.run, run.options.nodes.length, verdict.missed);
+  const witness = findLimitWitness(judged.run, run.options.nodes.length, verdict.missed);
   // Leave the texts empty. Only the finding's steps are needed here, and computing the cause would scan all
   // messages.
   const cited = explainRequirementViolation(judged.run, "missed-limit", {
     headline: "",
     because: "",
-    messages,
+    ...witness,
   });
   return { limits, cited };
 }
@@ -206,8 +206,8 @@ function explainUnmetRequirement(
   const limits = describeMissedLimits(verdict, new Map(metrics)).join(" ") || `${shortfalls.join("; ")}.`;
   const headline = isOverBudget ? `At least ${limits} The run was ${interrupted}.` : limits;
   const because = explainMissedLimits(run, nodes, missed).join(" ");
-  const messages = listLimitWitness(run, nodes.length, missed);
-  return explainRequirementViolation(run, "missed-limit", { headline, because, messages })[0] ?? null;
+  const witness = findLimitWitness(run, nodes.length, missed);
+  return explainRequirementViolation(run, "missed-limit", { headline, because, ...witness })[0] ?? null;
 }
 
 /** Describes the official test, and adds one warning of each kind from the other runs. */

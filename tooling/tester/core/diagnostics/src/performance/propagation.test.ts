@@ -44,6 +44,14 @@ test("reports a node that waited before forwarding", () => {
   );
 });
 
+test("reports the wait for the last peer, although the node served its first peer at once", () => {
+  const first = forwardAlong(["n0", "n1"], 0);
+  const last = forwardAlong(["n0", "n2"], 900).slice(1);
+  expect(explain([...first, ...last])).toBe(
+    "Value 7 took 1 s to reach all nodes: n0 waited 900 ms before sending it to n2.",
+  );
+});
+
 test("reports no delay for a value that was forwarded immediately", () => {
   expect(explain(forwardAlong(["n0", "n1"], 0))).toBe("Value 7 took 100 ms to reach all nodes.");
 });

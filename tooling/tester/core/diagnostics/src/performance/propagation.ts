@@ -93,7 +93,7 @@ export function tracePropagation(run: Run, routes: ValueRoutes, value: number): 
   const delays: Phrase[] = [];
   const hops = countHopsToLast(arrivals);
   if (hops >= MIN_HOPS_TO_REPORT) delays.push(phrase("delay-hops", { node: last.node, count: hops }));
-  const wait = explainDrops(dropped) ?? explainLongestWait(arrivals, last.at - first.at);
+  const wait = explainDrops(dropped) ?? explainLongestWait(arrivals);
   if (wait !== null) delays.push(wait);
   return { value, from: first.at, to: last.at, arrivals, dropped, delays };
 }
@@ -122,16 +122,20 @@ export function explainLatency(
   return [describePropagation(propagation), ...(hasLongPath ? explainTopology(run, maxLatency) : [])];
 }
 
-/** Follows the senders back from the last arrival to the first. */
-function countHopsToLast(arrivals: readonly Arrival[]): number {
-  let hops = 0;
+/** Returns the arrivals that led from the client to the last node reached, in time order. */
+export function listPathToLast(arrivals: readonly Arrival[]): readonly Arrival[] {
+  const path: Arrival[] = [];
   let arrival = arrivals.at(-1);
-  while (arrival !== undefined && arrival !== arrivals[0]) {
+  while (arrival !== undefined && !path.includes(arrival)) {
+    path.unshift(arrival);
     const sender = senderOf(arrival.message);
     arrival = arrivals.find(({ node }) => node === sender);
-    hops++;
   }
-  return hops;
+  return path;
+}
+
+function countHopsToLast(arrivals: readonly Arrival[]): number {
+  return listPathToLast(arrivals).length - 1;
 }
 
 /** Names the link that dropped the value most often. */
@@ -140,16 +144,35 @@ function explainDrops(dropped: readonly SendEvent[]): Phrase | null {
   return worstLink === undefined ? null : phrase("delay-drops", worstLink);
 }
 
-/** Names the node with the longest wait between receiving the value and first forwarding it. */
-function explainLongestWait(arrivals: readonly Arrival[], latency: Nanoseconds): Phrase | null {
-  const waits: { node: string; duration: Nanoseconds; receivers: readonly string[] }[] = [];
-  for (const { node, at } of arrivals) {
-    const forwarded = arrivals.filter(({ message }) => senderOf(message) === node);
-    if (forwarded.length === 0) continue;
-    const duration = Math.min(...forwarded.map(({ message }) => message.at)) - at;
-    if (duration < latency * MIN_WAIT_FRACTION) continue;
-    waits.push({ node, duration, receivers: forwarded.map((arrival) => arrival.node) });
+/** The time that a value spent inside one node, until the node sent it on in `message`. */
+interface Wait {
+  readonly message: SendEvent;
+  readonly duration: Nanoseconds;
+}
+
+/**
+ * Finds the longest wait on the path to the last node. Only that path decides the latency: a node may serve its
+ * first peer at once, and its last one seconds later.
+ */
+export function findLongestWait(arrivals: readonly Arrival[]): Wait | undefined {
+  const path = listPathToLast(arrivals);
+  const waits: Wait[] = [];
+  for (const [index, { at }] of path.entries()) {
+    const message = path[index + 1]?.message;
+    if (message !== undefined) waits.push({ message, duration: message.at - at });
   }
+  const latency = (path.at(-1)?.at ?? 0) - (path[0]?.at ?? 0);
   const longest = maxBy(waits, ({ duration }) => duration);
-  return longest === undefined ? null : phrase("delay-wait", longest);
+  return longest !== undefined && longest.duration > latency * MIN_WAIT_FRACTION ? longest : undefined;
+}
+
+function explainLongestWait(arrivals: readonly Arrival[]): Phrase | null {
+  const wait = findLongestWait(arrivals);
+  if (wait === undefined) return null;
+  const node = senderOf(wait.message);
+  const equallyLate = arrivals.filter(
+    ({ message }) => senderOf(message) === node && message.at >= wait.message.at,
+  );
+  const receivers = equallyLate.map((arrival) => arrival.node);
+  return phrase("delay-wait", { node, duration: wait.duration, receivers });
 }

@@ -21,6 +21,8 @@ export interface RequirementViolation {
    * cause.
    */
   readonly messages: readonly number[];
+  /** The id of one of `messages`, whose sender kept a value waiting. It is marked as the root cause. */
+  readonly delayed?: number | undefined;
 }
 
 export function explainRequirementViolation(
@@ -45,16 +47,18 @@ export function explainRequirementViolation(
 
 /**
  * Whether the finding points to a specific code execution. Only then is it worth recording source lines. For
- * a `missed-limit` finding, this requires that a node raised an error.
+ * a `missed-limit` finding, this requires that a node raised an error or kept a value waiting.
  */
 export function hasExecution({ kind, story }: Finding): boolean {
-  return kind === "disqualified" || (kind === "missed-limit" && story.failedAt !== undefined);
+  if (kind !== "missed-limit") return kind === "disqualified";
+  return story.failedAt !== undefined || story.steps.some(({ isGuilty }) => isGuilty);
 }
 
 function showCase(run: Run, violation: RequirementViolation): Omit<FindingCase, "headline"> {
   const asked = clientRequests(run).find(({ request }) => request.id === violation.request);
   const messages = violation.messages.flatMap((id) => run.messages.get(id) ?? []);
-  if (asked === undefined) return { steps: listWitnessSteps(run, { messages }) };
+  const rootCause = messages.find(({ id }) => id === violation.delayed);
+  if (asked === undefined) return { steps: listWitnessSteps(run, { messages, rootCause }) };
   if (asked.hasTimedOut) return explainSkip(run, asked);
   const cause = { facts: [], cited: messages };
   return { steps: listWitnessSteps(run, { messages: [asked.request], symptom: asked.reply, cause }) };

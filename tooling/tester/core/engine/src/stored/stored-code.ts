@@ -9,6 +9,8 @@ const FACT_FIELDS: { readonly [kind in LineFact["kind"]]: Test } = {
   "not-decoded": objectWith({ name: isText }),
   "not-encoded": objectWith({ name: isText }),
   stalled: objectWith({ duration: isNumber }),
+  delayed: objectWith({ duration: isNumber, count: isNumber }),
+  settles: objectWith({ value: isText, peer: isText, from: isText, nextMessage: optional(isNumber) }),
   "late-reply": objectWith({}),
   "no-reply": objectWith({}),
   unanswered: objectWith({}),

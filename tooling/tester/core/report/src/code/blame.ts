@@ -10,7 +10,7 @@ import {
 } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
 import { type Failure, findExecutions, findWrongStep } from "./failure.ts";
-import { hasFact, isProven, isStalled, listStatements, losesData } from "./lines.ts";
+import { hasFact, isProven, isStalled, listStatements, losesData, printsText } from "./lines.ts";
 
 /** Orders steps by importance: the root cause, the wrong reply, and then the rest. */
 export function rankSteps({ steps, subject }: Failure): StoryStep[] {
@@ -54,6 +54,12 @@ export function listBlamed(failure: Failure, executions: readonly Execution[], r
   // request's handler.
   const lost = steps.findLast(({ role, node }) => role === "lost" && node === (step.to ?? step.node));
   return [...blamed, ...(lost === undefined ? waiting : findActors(lost, executions, run))];
+}
+
+/** If the failure is a stray line on stdout, returns the execution that printed it. */
+export function findPrinter({ steps }: Failure, executions: readonly Execution[]): Execution | undefined {
+  const node = steps.find(({ phrase }) => phrase.id === "step-prints")?.node;
+  return executions.find((execution) => execution.node === node && execution.lines.some(printsText));
 }
 
 /**

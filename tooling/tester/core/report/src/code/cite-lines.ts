@@ -4,11 +4,11 @@
  * names.
  */
 import { addMessageStep, type Finding, type StoryStep } from "@gossip-glomers/diagnostics";
-import type { Execution, Run, RunCode } from "@gossip-glomers/trace";
+import type { ExecutedLine, Execution, Run, RunCode } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
 import { correctStallBlame } from "./blame.ts";
 import { describeMisuseAsCause } from "./interference.ts";
-import { erasesValue } from "./lines.ts";
+import { erasesValue, stopsResending } from "./lines.ts";
 import { findMarkedMisuse } from "./select-lines.ts";
 
 /** Like `withExecutedLines`, and also names a proven interference in the first finding's cause. */
@@ -48,7 +48,7 @@ export function citeExecutedLines(
   code: RunCode | null,
   run: Run,
 ): readonly StoryStep[] {
-  const steps = correctStallBlame(keepErasingStep(told, code, run), code);
+  const steps = correctStallBlame(addStoppingStep(keepErasingStep(told, code, run), code, run), code);
   const corrected = new Map<StoryStep, StoryStep>();
   const guesses = new Set<string>();
   for (const step of steps) {
@@ -75,4 +75,20 @@ function keepErasingStep(steps: readonly StoryStep[], code: RunCode | null, run:
   if (eraser === undefined) return steps;
   const kept = steps.filter(({ mayHaveErased, message }) => mayHaveErased !== true || message === eraser);
   return eraser === null ? kept : addMessageStep(run, kept, eraser);
+}
+
+/** Adds the message, usually an acknowledgement, on which a node stopped resending the lost value. */
+function addStoppingStep(steps: readonly StoryStep[], code: RunCode | null, run: Run): readonly StoryStep[] {
+  for (const execution of code?.executions ?? []) {
+    const stop = execution.lines.find(stopsResending);
+    const trigger = stop && findTrigger(execution, stop);
+    if (typeof trigger === "number") return addMessageStep(run, steps, trigger);
+  }
+  return steps;
+}
+
+/** Returns the id of the message that an execution had received last when it ran `line`. */
+function findTrigger({ lines, message }: Execution, line: ExecutedLine): number | null {
+  const arrivals = lines.flatMap(({ arrivals = [] }) => arrivals).sort((a, b) => a.order - b.order);
+  return arrivals.findLast(({ order }) => order < (line.order ?? 0))?.id ?? message;
 }

@@ -181,6 +181,12 @@ export function describeFact(fact: LineFact): string {
     case "stalled":
       if (fact.hasEnded) return "The thread that read the node's messages ran this line, and then ended.";
       return `While the request waited, the loop that takes the node's messages stood here for ${formatSeconds(fact.duration)}.`;
+    case "delayed": {
+      const waits = fact.count === 1 ? "" : `, in ${fact.count} consecutive waits`;
+      return `While the node held the value, it spent ${formatDuration(fact.duration)} at this line${waits}.`;
+    }
+    case "settles":
+      return `After a message from ${fact.from}, this line changed the entry for ${fact.peer} and ${fact.value}.`;
     case "late-reply":
       return "The reply is late: the client has given up.";
     case "no-reply":

@@ -138,7 +138,10 @@ function listMessages({ lines }: Execution): number[] {
 }
 
 /** Whether an execution's message mentions the failing key or value. Always true for a timer. */
-export function mayCarry({ message, wasGivenValue }: Execution, { subject, run }: Search): boolean {
+export function mayCarry(
+  { message, wasGivenValue }: Execution,
+  { subject, run }: Pick<Search, "subject" | "run">,
+): boolean {
   const body = run.messages.get(message ?? -1)?.body;
   const wanted = (subject.key ?? subject.value)?.replaceAll('"', "");
   if (wasGivenValue === true || wanted === undefined || !isExactRecord(body)) return true;

@@ -13,10 +13,18 @@ import {
   findLastExchange,
   type Nanoseconds,
   type Run,
+  senderOf,
   type Visit,
 } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
 import { findFaultyStep } from "./marks.ts";
+
+export interface Delay {
+  readonly node: string;
+  readonly from: Nanoseconds;
+  readonly to: Nanoseconds;
+  readonly message: number;
+}
 
 /** The failure that a listing explains. */
 export interface Failure {
@@ -28,6 +36,8 @@ export interface Failure {
    * If the nodes fell silent after a loss, when the fault ended. A retry could have succeeded from then on.
    */
   readonly healedAt?: Nanoseconds | undefined;
+  /** If a value was late because it waited inside a node, that wait and the message that ended it. */
+  readonly delay?: Delay | undefined;
   /** Whether a read saw a write that was reported as failed. */
   readonly readsFailedWrite?: boolean;
   /** Whether the steps name the exact lines that failed, as for a data race or a crash. */
@@ -50,11 +60,22 @@ export function toFailure(finding: Finding, run: Run): Failure {
     subject,
     lastAttempt: findLastAttempt(finding.story, run),
     healedAt: phrases.because.find((fact) => fact.id === "silent-after-loss")?.params.healedAt,
+    delay: finding.kind === "missed-limit" ? findDelay(steps, run) : undefined,
     readsFailedWrite: isAbortedRead(phrases.headline),
     isAtNamedLines,
     faultyStep: findFaultyStep(finding.story),
     blamedNode,
   };
+}
+
+/** The steps of a missed latency are the route of one value. The marked step ended its longest wait. */
+function findDelay(steps: readonly StoryStep[], run: Run): Delay | undefined {
+  const sent = run.messages.get(steps.find(({ isGuilty }) => isGuilty)?.message ?? -1);
+  if (sent === undefined) return undefined;
+  const node = senderOf(sent);
+  const route = steps.flatMap((step) => listStepMessages(step, run));
+  const from = run.deliveries.get(route.find((id) => run.messages.get(id)?.dest === node) ?? -1);
+  return from === undefined ? undefined : { node, from, to: sent.at, message: sent.id };
 }
 
 /** Returns the wrong step, or the last reply if no single step is wrong, as in a transaction cycle. */

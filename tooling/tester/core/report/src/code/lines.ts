@@ -20,7 +20,7 @@ export function listStatements({ lines }: Execution): readonly ExecutedLine[] {
       !isRoutine ||
       isNamed(line) ||
       isInInterference(line) ||
-      line.printsText === true ||
+      printsText(line) ||
       hasFact(line) ||
       line.messages.length > 0 ||
       line.waited !== undefined ||
@@ -71,6 +71,14 @@ export function isStalled({ facts }: ExecutedLine): boolean {
   return facts.some(({ kind }) => kind === "stalled");
 }
 
+export function delaysValue({ facts }: ExecutedLine): boolean {
+  return facts.some(({ kind }) => kind === "delayed");
+}
+
+export function printsText(line: ExecutedLine): boolean {
+  return line.printsText === true;
+}
+
 export function erasesValue({ effect }: ExecutedLine): boolean {
   return effect === "erases";
 }
@@ -106,13 +114,17 @@ export function misusesState({ interference }: ExecutedLine): boolean {
 
 /** Whether the story or the recording ties the failure to this visit of the line. */
 export function isProven(line: ExecutedLine): boolean {
-  return isNamed(line) || isStalled(line) || erasesValue(line) || stopsResending(line);
+  return isNamed(line) || isStalled(line) || delaysValue(line) || erasesValue(line) || stopsResending(line);
 }
 
 export function losesData({ facts }: ExecutedLine): boolean {
   return facts.some(
     ({ kind }) => kind === "assertion-fails" || kind === "not-decoded" || kind === "not-encoded",
   );
+}
+
+export function endsWithoutReply({ facts }: ExecutedLine): boolean {
+  return facts.some(({ kind }) => kind === "no-reply" || kind === "unanswered");
 }
 
 export function repliesLate({ facts }: ExecutedLine): boolean {

@@ -17,7 +17,7 @@ import {
   type Visit,
 } from "@gossip-glomers/trace";
 import { isAboutValue } from "./blame.ts";
-import { type Failure, listStepMessages } from "./failure.ts";
+import { type Delay, type Failure, listStepMessages } from "./failure.ts";
 
 /** The second run continues this long after the last cited step, so that handlers can finish. */
 const GRACE: Nanoseconds = 1e9;
@@ -31,6 +31,8 @@ interface RecordingPlan {
   readonly subject: { readonly key: string | undefined; readonly value: string | undefined };
   readonly visits: readonly Visit[];
   readonly wait: { readonly node: string; readonly from: Nanoseconds; readonly to: Nanoseconds } | undefined;
+  readonly delay: Delay | undefined;
+  readonly printer: string | undefined;
   readonly lastAttempt: number | undefined;
   readonly healedAt: Nanoseconds | undefined;
   readonly until: Nanoseconds;
@@ -62,6 +64,8 @@ export function planRecording(failure: Failure, run: Run, isStorm = false): Reco
     subject: { key, value },
     visits,
     wait,
+    delay: failure.delay,
+    printer: steps.find(({ phrase }) => phrase.id === "step-prints")?.node,
     lastAttempt: failure.lastAttempt,
     healedAt: failure.healedAt,
     until,

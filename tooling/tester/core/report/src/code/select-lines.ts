@@ -24,7 +24,15 @@
 import { type Finding, listThrowingLines, type StoryView } from "@gossip-glomers/diagnostics";
 import { type ExecutedLine, type Execution, type Run, type RunCode, typeOf } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
-import { correctStallBlame, findActors, findFaulty, isAboutValue, listBlamed, rankSteps } from "./blame.ts";
+import {
+  correctStallBlame,
+  findActors,
+  findFaulty,
+  findPrinter,
+  isAboutValue,
+  listBlamed,
+  rankSteps,
+} from "./blame.ts";
 import { FoldCache } from "./dependences.ts";
 import { quoteSource } from "./describe-code.ts";
 import { listFailedWriteEffects } from "./failed-write.ts";
@@ -32,13 +40,16 @@ import { type Failure, findExecutions, findWrongStep, isSameVisit, toFailure } f
 import type { Excerpt, Focus } from "./fold-loops.ts";
 import { findCulprit, findMisuse, listInterference, type Misuse } from "./interference.ts";
 import {
+  endsWithoutReply,
   erasesValue,
   hasFact,
   isNamed,
   isStalled,
   listState,
   misusesState,
+  printsText,
   removesValue,
+  stopsResending,
   writesState,
 } from "./lines.ts";
 import { Links, type Site } from "./links.ts";
@@ -70,7 +81,10 @@ export function selectListing(failure: Failure, code: RunCode, run: Run, view: S
   const selection = new Selection(folds);
   const links = new Links(executions, run);
   let culprit: ExecutedLine | undefined;
-  if (isAboutValue(failure, run)) {
+  const printer = findPrinter(failure, executions);
+  if (printer !== undefined) {
+    selection.addWhole(printer);
+  } else if (isAboutValue(failure, run)) {
     const path = followValue(failure, executions, run, links);
     const { pinned, onPath, sources } = listSuspects(path, executions, folds, links);
     for (const site of listInterference(executions, folds)) selection.add(site);
@@ -94,6 +108,7 @@ export function selectListing(failure: Failure, code: RunCode, run: Run, view: S
       selection.fill(writers, MAX_SOURCE_LINES);
     } else {
       for (const site of [...pinned, ...listRemovals(executions)]) selection.add(site);
+      for (const site of listNextRound(executions, folds, links)) selection.add(site);
       selection.fillFromEnds(onPath, MAX_PATH_LINES);
       selection.fill(sources, Math.max(MAX_SOURCE_LINES, MAX_PATH_LINES - selection.lines.size));
       selection.completeHandlers();
@@ -110,7 +125,9 @@ export function selectListing(failure: Failure, code: RunCode, run: Run, view: S
   const isExplained = culprit !== undefined || [...selection.lines].some(hasFact);
   const faulty = isExplained ? undefined : findFaulty(failure, executions, run);
   if (faulty !== undefined) selection.addWhole(faulty);
-  for (const site of listMarkedStep(failure, code, selection, folds)) selection.add(site);
+  if (printer === undefined) {
+    for (const site of listMarkedStep(failure, code, selection, folds)) selection.add(site);
+  }
   selection.addLastWrites(links);
   const marked = [...selection.lines].filter((line) => line === culprit || deservesMark(line, failure, code));
   return {
@@ -123,6 +140,15 @@ function listRemovals(executions: readonly Execution[]): Site[] {
   return executions.flatMap((execution) =>
     execution.lines.filter(removesValue).map((line) => ({ execution, line })),
   );
+}
+
+/** If a line recorded the lost value as delivered, returns the next send to that peer, which lacks the value. */
+function listNextRound(executions: readonly Execution[], folds: FoldCache, links: Links): Site[] {
+  const facts = executions.flatMap(({ lines }) => lines.flatMap((line) => line.facts));
+  const next = facts.find((fact) => fact.kind === "settles")?.nextMessage;
+  const senders = links.listSenders(next ?? -1);
+  for (const { execution, line } of senders) folds.include(execution, line);
+  return senders;
 }
 
 /**
@@ -154,15 +180,19 @@ export function findMarkedMisuse(finding: Finding, code: RunCode | null, run: Ru
   return findMisuse(code.executions, selectListing(toFailure(finding, run), code, run, "screen").marked);
 }
 
-/** If a handler caught an exception, logged it and replied with an error, returns the line that threw it. */
+/** If a handler logged an exception, and then replied with an error or not at all, returns the line that threw it. */
 function findThrowing(failure: Failure, { executions }: RunCode, run: Run): ExecutedLine[] {
   const wrong = findWrongStep(failure);
-  const reply = run.messages.get(wrong?.message ?? -1);
-  if (wrong?.node === undefined || reply === undefined || typeOf(reply) !== "error") return [];
+  if (wrong?.node === undefined) return [];
   const logged = listThrowingLines(run, wrong.node).map((frame) => `/${formatSource(frame)}`);
   // A stack trace may have absolute paths.
   const isLogged = (line: ExecutedLine): boolean =>
     logged.some((place) => place.endsWith(`/${formatSource(line)}`));
+  const reply = run.messages.get(wrong.message ?? -1);
+  if (reply === undefined || typeOf(reply) !== "error") {
+    const lastLines = executions.flatMap(({ node, lines }) => (node === wrong.node ? lines.slice(-1) : []));
+    return lastLines.filter((line) => endsWithoutReply(line) && isLogged(line));
+  }
   return findActors(wrong, executions, run).flatMap(({ lines }) =>
     lines.filter((line, index) => lines[index + 1]?.action === "check" && isLogged(line)),
   );
@@ -170,9 +200,11 @@ function findThrowing(failure: Failure, { executions }: RunCode, run: Run): Exec
 
 function deservesMark(line: ExecutedLine, failure: Failure, code: RunCode): boolean {
   const { steps, faultyStep, isAtNamedLines = false } = failure;
-  if (line.printsText === true) return true;
+  if (printsText(line)) return true;
   if (erasesValue(line) || isStalled(line) || (isAtNamedLines && isNamed(line))) return true;
   if (line.visits.some((visit) => isSameVisit(visit, faultyStep?.visit))) return true;
+  // A send is not at fault if another line kept the node from repeating it.
+  if (code.executions.some(({ lines }) => lines.some(stopsResending))) return false;
   // For an exception without a stack frame, mark the line of the failed call or the error reply.
   const hasThrown = isAtNamedLines || isThrowStatement(quoteSource(code, line));
   const cause = hasThrown ? steps.find(({ isGuilty }) => isGuilty) : faultyStep;

@@ -5,6 +5,7 @@
  */
 import type { ExecutedLine } from "@gossip-glomers/trace";
 import type { FoldCache, FoldedExecution } from "./dependences.ts";
+import { mayCarry } from "./extend-path.ts";
 import { getStart, isSetup, keepsValue, toFoldKey } from "./lines.ts";
 import type { Links, Site } from "./links.ts";
 
@@ -34,6 +35,8 @@ export function listSources(
   readers.forEach(enqueueStores);
   for (const { execution, line: store } of queue) {
     if (visited.has(toFoldKey(store)) || isSettled({ execution, line: store })) continue;
+    // A handler that added another value to a collection, and left the missing one in it, is not at fault.
+    if (keepsValue(store) && !mayCarry(execution, folds.focus)) continue;
     const folded = folds.fold(execution, store);
     const visits = folded.lines.filter((line) => toFoldKey(line) === toFoldKey(store));
     // If the missing value was still present after this write, the write is not at fault. Do not trace its

@@ -252,6 +252,19 @@ export type LineFact =
    * If `hasEnded` is set, the loop's thread exited after the line.
    */
   | { readonly kind: "stalled"; readonly duration: Nanoseconds; readonly hasEnded?: boolean }
+  /** While a late value waited to be sent, the code that sends it spent `duration` in `count` waits at this line. */
+  | { readonly kind: "delayed"; readonly duration: Nanoseconds; readonly count: number }
+  /**
+   * After a message from `from`, the line changed an entry whose keys are the lost value and the `peer` that
+   * lacks it. `nextMessage` is the id of the next message to that peer from the line that had sent the value.
+   */
+  | {
+      readonly kind: "settles";
+      readonly value: string;
+      readonly peer: string;
+      readonly from: string;
+      readonly nextMessage?: number;
+    }
   | { readonly kind: "late-reply" }
   | { readonly kind: "no-reply" }
   /** Like `no-reply`, but the handler may not have finished. A pending callback might still have replied. */

@@ -2,6 +2,7 @@
 import { isClient, isNode, typeOf } from "@gossip-glomers/trace";
 import { isWrite, observes } from "./accesses.ts";
 import {
+  type Access,
   countCopies,
   type Draft,
   type DraftLine,
@@ -32,7 +33,7 @@ export function labelDamage(
   if (run.value === undefined) return isRead ? label(findDecrease(sender, readers, run), "lowers") : [];
   if (isRead) return label(findErasure(readers, origins, run), "erases");
   if (sender.messages.some((id) => hasInPayload(run.messages.get(id), run.value))) return [];
-  return label(findRemoval(run.value, readers, origins), "removes");
+  return label(findRemoval(run.value, sender, readers), "removes");
 }
 
 function label(write: DraftLine | undefined, damage: NonNullable<DraftLine["damage"]>): DraftLine[] {
@@ -41,16 +42,22 @@ function label(write: DraftLine | undefined, damage: NonNullable<DraftLine["dama
   return [write];
 }
 
-/** Finds the last write that removed a value from the very entry that was read, such as one peer's queue. */
-function findRemoval(value: string, readers: readonly DraftLine[], origins: Origins): DraftLine | undefined {
+/**
+ * Finds the last write that removed a value from the very entry that was read, such as one peer's queue. Matches
+ * state by object and key, because a queue is often changed through a loop variable or a parameter.
+ */
+function findRemoval(value: string, sender: DraftLine, readers: readonly DraftLine[]): DraftLine | undefined {
   const reads = readers.flatMap(({ accesses = [] }) => accesses);
-  const stores = readers.flatMap((reader) => origins.listEarlierStores(reader)).sort(byOrder);
-  return stores.findLast(({ before, values, accesses = [] }) => {
-    const after = values.find(({ name }) => name === before?.name)?.text;
-    if (before === undefined || after === undefined || isTruncated(after)) return false;
-    if (countCopies(after, value) >= countCopies(before.text, value)) return false;
-    return accesses.some((write) => isWrite(write) && reads.some((read) => observes(read, write)));
-  });
+  const isObserved = (write: Access): boolean =>
+    isWrite(write) && reads.some((read) => write.order < read.order && observes(read, write));
+  const removals = sender.draft.siblings.flatMap(({ lines }) => lines.filter((line) => removes(line, value)));
+  return removals.sort(byOrder).findLast(({ accesses = [] }) => accesses.some(isObserved));
+}
+
+function removes({ before, values }: DraftLine, value: string): boolean {
+  const after = values.find(({ name }) => name === before?.name)?.text;
+  if (before === undefined || after === undefined || isTruncated(after)) return false;
+  return countCopies(after, value) < countCopies(before.text, value);
 }
 
 function findErasure(

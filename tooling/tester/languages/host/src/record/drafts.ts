@@ -239,14 +239,18 @@ export class Tallies {
   }
 }
 
-/** A period when a node's input thread was blocked at one line, for example by a sleep in an event loop. */
-export interface Stall {
+/** A period when a thread was blocked at one line. */
+export interface BlockedLine {
   readonly line: DraftLine;
-  /** Whether the thread exited after this line. */
-  readonly hasEnded: boolean;
   readonly from: Nanoseconds;
   /** Infinity while it lasts. */
   to: Nanoseconds;
+}
+
+/** A period when a node's input thread was blocked, for example by a sleep in an event loop. */
+export interface Stall extends BlockedLine {
+  /** Whether the thread exited after this line. */
+  readonly hasEnded: boolean;
 }
 
 /** The state that the processes of a run share. */
@@ -259,6 +263,8 @@ export interface RunRecords {
   isValueMissing?: boolean;
   readonly drafts: Draft[];
   readonly stalls: Stall[];
+  /** Every wait of every thread. Recorded only to explain a latency. */
+  waits?: BlockedLine[];
   readonly messages: Map<number, SendEvent>;
   readonly assertions: Tallies;
   /** Functions that have forwarded a message for their caller, keyed by `toLineKey`. */

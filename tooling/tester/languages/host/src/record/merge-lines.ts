@@ -11,14 +11,14 @@ export function groupVisits({ lines }: Draft): ReadonlyMap<DraftLine, DraftLine>
   let first: DraftLine | undefined;
   let isNotable = false;
   for (const line of lines) {
-    // In a one-line loop, do not merge iterations that send messages or interfere. Each iteration has
+    // In a one-line loop, do not merge iterations that send messages, interfere or stop a resend. Each iteration has
     // different values to show.
     const beginsNewPass = line.statement.action === "pass" && isNotable;
     if (first === undefined || beginsNewPass || !continuesLine(first, line)) {
       first = line;
       isNotable = false;
     }
-    isNotable ||= line.messages.length > 0 || line.interference !== undefined;
+    isNotable ||= line.messages.length > 0 || line.interference !== undefined || line.stopsResending === true;
     firsts.set(line, first);
   }
   return firsts;

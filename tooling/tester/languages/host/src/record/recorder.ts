@@ -14,7 +14,16 @@ import {
   type Visit,
 } from "@gossip-glomers/trace";
 import { labelDamage } from "./damage.ts";
-import { covers, type Draft, type DraftLine, type RunRecords, Tallies, toLineKey } from "./drafts.ts";
+import {
+  covers,
+  type Draft,
+  type DraftLine,
+  listCallers,
+  type RunRecords,
+  type Statement,
+  Tallies,
+  toLineKey,
+} from "./drafts.ts";
 import { chooseRole, finishDraft, listConstantFacts } from "./finish-draft.ts";
 import { labelInterference } from "./interference/find-interference.ts";
 import { Relevance } from "./interference/relevance.ts";
@@ -22,7 +31,7 @@ import { labelLastWrites } from "./last-writes.ts";
 import { addNeighbours } from "./neighbours.ts";
 import { Origins } from "./origins.ts";
 import { ProcessLog } from "./process-log.ts";
-import { findStops } from "./resends.ts";
+import { findStops, labelSettlingWrite } from "./resends.ts";
 import { findLongStall, type Wait } from "./stalls.ts";
 import { labelSuspectTurn } from "./suspect-turns.ts";
 
@@ -40,6 +49,11 @@ export interface ProcessObserver {
   noteText?(): void;
 }
 
+/** The time from a value's arrival at a node until the node sent it on in `message`. */
+export interface Delay extends Wait {
+  readonly message: number;
+}
+
 interface Wanted {
   readonly messages: ReadonlySet<number>;
   readonly followed?: ReadonlySet<number>;
@@ -47,6 +61,8 @@ interface Wanted {
   readonly blamedNode?: string | undefined;
   readonly visits: readonly Visit[];
   readonly wait?: Wait | undefined;
+  readonly delay?: Delay | undefined;
+  readonly printer?: string | undefined;
   readonly lastAttempt?: number | undefined;
   readonly healedAt?: Nanoseconds | undefined;
 }
@@ -91,6 +107,11 @@ export class Recorder {
     this.#records.cited = messages;
   }
 
+  /** Call this before the run, if `select` will get a `delay`. */
+  recordWaits(): void {
+    this.#records.waits = [];
+  }
+
   addProcess<Observer extends ProcessObserver>(
     system: { readonly node: string; now(): Nanoseconds },
     createObserver: (log: ProcessLog) => Observer,
@@ -131,7 +152,7 @@ export class Recorder {
    *
    * - handled, sent or awaited one of `messages`
    * - ran a line in `visits`
-   * - crashed or stalled
+   * - crashed, stalled, delayed a value, or printed the first text to stdout
    * - stopped the resending after `lastAttempt`, or could have resent it after `healedAt`
    * - interfered with each other, in a way that is linked to the `wrong` messages
    * - wrote the value that a `wrong` message returned
@@ -149,6 +170,9 @@ export class Recorder {
     }
     const failingLines = new Set<string>();
     const selected = new Set(wait === undefined ? [] : this.#markStall(wait));
+    for (const line of [this.#markDelay(wanted.delay), this.#findPrint(wanted.printer)]) {
+      if (line !== undefined) selected.add(line.draft);
+    }
     const origins = new Origins();
     for (const draft of this.#records.drafts) {
       let isWanted = draft.crashedAt !== null || (draft.message !== null && messages.has(draft.message));
@@ -201,21 +225,53 @@ export class Recorder {
   }
 
   /** If the node stalled during the wait, marks the stalled line and returns its execution. */
-  #markStall({ node, from, to }: Wait): Draft[] {
-    const onClock = { node, from: from + this.#origin, to: to + this.#origin };
-    const stall = findLongStall(this.#records.stalls, onClock);
+  #markStall(wait: Wait): Draft[] {
+    const stall = findLongStall(this.#records.stalls, this.#toClockTimes(wait));
     if (stall === undefined) return [];
-    const { line, duration, hasEnded } = stall;
-    line.facts.push({ kind: "stalled", duration, ...(hasEnded && { hasEnded }) });
+    const { line, hasEnded } = stall.last;
+    line.facts.push({ kind: "stalled", duration: stall.duration, ...(hasEnded && { hasEnded }) });
     return [line.draft];
   }
 
+  /** Notes the line at which the code that sent a late message spent most of the delay, and returns that line. */
+  #markDelay(delay: Delay | undefined): DraftLine | undefined {
+    if (delay === undefined) return undefined;
+    const { drafts, waits = [] } = this.#records;
+    const lines = drafts.flatMap((draft) => (draft.node === delay.node ? draft.lines : []));
+    const sender = lines.find(({ messages }) => messages.includes(delay.message));
+    if (sender === undefined) return undefined;
+    // The value may have arrived during an earlier round of the same loop or timer.
+    const isSenders = ({ draft }: DraftLine): boolean =>
+      draft === sender.draft || (draft.message === null && draft.counts.has(sender.statement));
+    const ownWaits = waits.flatMap((wait) => {
+      const line = [wait.line, ...listCallers(wait.line)].find((each) => this.#isOwn(each));
+      return line !== undefined && (isSenders(line) || isSameLoop(line, sender)) ? { ...wait, line } : [];
+    });
+    const stall = findLongStall(ownWaits, this.#toClockTimes(delay));
+    if (stall === undefined) return undefined;
+    // A listing shows one iteration of a loop, so put the note on the one that sent the message.
+    const line = stall.last.line.statement === sender.statement ? sender : stall.last.line;
+    line.facts.push({ kind: "delayed", duration: stall.duration, count: stall.count });
+    return line;
+  }
+
+  /** The line may belong to no message's execution, because a node may print before it decodes its input. */
+  #findPrint(node: string | undefined): DraftLine | undefined {
+    const drafts = this.#records.drafts.filter((draft) => draft.node === node);
+    return drafts.flatMap(({ lines }) => lines).find(({ printsText }) => printsText);
+  }
+
+  /** Marks the writes that stopped the resending. Returns them, and any send that shows their effect. */
   #markStops({ lines }: Draft, lastAttempt = -1): DraftLine[] {
     const sender = lines.find(({ messages }) => messages.includes(lastAttempt));
-    const stops =
-      sender === undefined ? [] : findStops(sender, this.#listLatestVisits(sender), this.#records);
+    const lost = this.#records.messages.get(lastAttempt);
+    if (sender === undefined || lost === undefined) return [];
+    const settling = labelSettlingWrite(sender, lost, this.#records);
+    const stops = settling
+      ? [settling.stop]
+      : findStops(sender, this.#listLatestVisits(sender), this.#records);
     for (const stop of stops) stop.stopsResending = true;
-    return stops;
+    return settling?.nextSend === undefined ? stops : [...stops, settling.nextSend];
   }
 
   /** If `draft` sent the last attempt, returns the first timer that ran any of its code after the heal. */
@@ -267,16 +323,30 @@ export class Recorder {
       for (const line of draft.lines) {
         const isSameThread = visit.goroutine === undefined || visit.goroutine === line.thread;
         const hasBegun = this.#toTraceTime(line.at) <= visit.by + ROUNDING_NS;
-        if (isSameThread && hasBegun && covers(line.statement, visit) && line.at >= (latest?.at ?? 0))
+        if (isSameThread && hasBegun && isVisitOf(line.statement, visit) && line.at >= (latest?.at ?? 0))
           latest = line;
       }
     }
     return latest;
   }
 
+  #toClockTimes({ node, from, to }: Wait): Wait {
+    return { node, from: from + this.#origin, to: to + this.#origin };
+  }
+
   #toTraceTime(clockTime: Nanoseconds): Nanoseconds {
     return Math.max(0, clockTime - this.#origin);
   }
+}
+
+/** Whether `a` ran in a background loop on the thread of `b`. Each turn of that loop may be an execution. */
+function isSameLoop(a: DraftLine, b: DraftLine): boolean {
+  return a.isInTick === true && a.thread === b.thread && a.draft.siblings === b.draft.siblings;
+}
+
+/** A visit that comes from a stack trace may have an absolute path, as in Python. */
+function isVisitOf(statement: Statement, { file, line }: Visit): boolean {
+  return covers(statement, { file: file.endsWith(`/${statement.file}`) ? statement.file : file, line });
 }
 
 /** Whether this execution handles `visit.message`. Replies to the execution's own requests also count. */

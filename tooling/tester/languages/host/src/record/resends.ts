@@ -1,7 +1,12 @@
 /** Finds the writes that kept a node from resending a lost value. */
-import { isNode } from "@gossip-glomers/trace";
-import { contains, isWrite } from "./accesses.ts";
+import { isNode, type SendEvent } from "@gossip-glomers/trace";
+import { contains, hasKey, isWrite } from "./accesses.ts";
 import { type Access, type DraftLine, holdsValue, isIdle, isTruncated, type RunRecords } from "./drafts.ts";
+
+interface Settling {
+  readonly stop: DraftLine;
+  readonly nextSend: DraftLine | undefined;
+}
 
 /**
  * Looks at the state that the last attempt read, and at how other nodes' messages changed it afterwards.
@@ -13,9 +18,8 @@ import { type Access, type DraftLine, holdsValue, isIdle, isTruncated, type RunR
 export function findStops(sender: DraftLine, attempt: readonly DraftLine[], run: RunRecords): DraftLine[] {
   const sentAt = sender.sentAtOrder ?? sender.order;
   const used = listAccesses(attempt).filter(({ order }) => order < sentAt);
-  const all = listAccesses(sender.draft.siblings.flatMap(({ lines }) => lines));
-  const later = all.filter(({ order }) => order > sentAt).sort((a, b) => a.order - b.order);
-  const followsPeer = (write: Access): boolean => isNode(run.messages.get(findTrigger(write))?.src ?? "");
+  const later = listLaterAccesses(sender);
+  const followsPeer = (write: Access): boolean => isNode(findTriggerSender(write, run));
   const stops: DraftLine[] = [];
   for (const read of used) {
     // Skip the attempt's own bookkeeping, such as a counter of message ids.
@@ -31,6 +35,53 @@ export function findStops(sender: DraftLine, attempt: readonly DraftLine[], run:
     if (change !== undefined) stops.push(change.line);
   }
   return stops;
+}
+
+/**
+ * Finds the first write after the last attempt to an entry such as `confirmed[peer][value]`, for the lost value
+ * and its receiver. The keys identify that write even if the collection is too long to print, or if the attempt's
+ * read of it was not recorded.
+ *
+ * Adds a fact to the line, and returns it. Also returns the line that sent the receiver's next message, if any.
+ */
+export function labelSettlingWrite(
+  sender: DraftLine,
+  lost: SendEvent,
+  run: RunRecords,
+): Settling | undefined {
+  const { value } = run;
+  if (value === undefined) return undefined;
+  const lines = sender.draft.siblings.flatMap((draft) => draft.lines);
+  const settles = (write: Access): boolean =>
+    isWrite(write) &&
+    hasKey(write, value) &&
+    hasKey(write, lost.dest) &&
+    isNode(findTriggerSender(write, run));
+  const [write] = listLaterAccesses(sender).filter(settles);
+  if (write === undefined) return undefined;
+
+  const findMessageToPeer = ({ messages }: DraftLine): number | undefined =>
+    messages.find((id) => run.messages.get(id)?.dest === lost.dest);
+  const nextSend = lines
+    .filter((line) => line.statement === sender.statement && line.order > write.order)
+    .find((line) => findMessageToPeer(line) !== undefined);
+  const nextMessage = nextSend && findMessageToPeer(nextSend);
+  const from = findTriggerSender(write, run);
+  write.line.facts.push({
+    kind: "settles",
+    value,
+    peer: lost.dest,
+    from,
+    ...(nextMessage && { nextMessage }),
+  });
+  return { stop: write.line, nextSend };
+}
+
+/** Returns what the process accessed after `sender` had sent its message, oldest first. */
+function listLaterAccesses(sender: DraftLine): Access[] {
+  const sentAt = sender.sentAtOrder ?? sender.order;
+  const all = listAccesses(sender.draft.siblings.flatMap(({ lines }) => lines));
+  return all.filter(({ order }) => order > sentAt).sort((a, b) => a.order - b.order);
 }
 
 function listAccesses(lines: readonly DraftLine[]): Access[] {
@@ -53,6 +104,10 @@ function isRepeat(next: Access, read: Access): boolean {
 function findTrigger({ line: { draft }, order }: Access): number {
   const arrivals = draft.lines.flatMap((line) => line.arrivals ?? []).sort((a, b) => a.order - b.order);
   return arrivals.findLast((arrival) => arrival.order < order)?.id ?? draft.message ?? -1;
+}
+
+function findTriggerSender(access: Access, { messages }: RunRecords): string {
+  return messages.get(findTrigger(access))?.src ?? "";
 }
 
 function movesValue({ before, values }: DraftLine, { value }: RunRecords): boolean {

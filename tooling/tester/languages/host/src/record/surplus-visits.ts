@@ -2,6 +2,7 @@
  * Limits a loop that does not wait. This code may run millions of times for one message, so it edits the list of
  * lines in place, and creates no closures.
  */
+import { hasKey, isWrite } from "./accesses.ts";
 import type { RunningCall } from "./calls.ts";
 import { type DraftLine, hasSubject, type RunRecords } from "./drafts.ts";
 
@@ -55,8 +56,18 @@ function swapLatest(line: DraftLine): DraftLine | undefined {
 function mustKeep(lines: readonly DraftLine[], start: number, end: number, run: RunRecords): boolean {
   for (let index = start; index < end; index++) {
     const line = lines[index];
-    if (line !== undefined && (!line.isSurplus || line.messages.length > 0 || hasSubject(line, run)))
-      return true;
+    if (line === undefined) continue;
+    if (!line.isSurplus || line.messages.length > 0) return true;
+    if (hasSubject(line, run) || writesMissingValue(line, run)) return true;
+  }
+  return false;
+}
+
+/** Whether the line sets or deletes an entry whose key is the missing value. */
+function writesMissingValue({ accesses }: DraftLine, { value, isValueMissing }: RunRecords): boolean {
+  if (accesses === undefined || value === undefined || isValueMissing !== true) return false;
+  for (const access of accesses) {
+    if (isWrite(access) && hasKey(access, value)) return true;
   }
   return false;
 }

@@ -21,7 +21,7 @@ interface Stop {
 }
 
 export class Waits {
-  readonly #run: Pick<RunRecords, "now" | "plumbing">;
+  readonly #run: Pick<RunRecords, "now" | "plumbing" | "waits">;
   readonly #stops = new Map<number, Stop>();
   /**
    * Maps each statement that ran for the `init` message to the thread that ran it. If the thread later blocks
@@ -37,7 +37,7 @@ export class Waits {
    */
   #isInitialized = false;
 
-  constructor(run: Pick<RunRecords, "now" | "plumbing">) {
+  constructor(run: Pick<RunRecords, "now" | "plumbing" | "waits">) {
     this.#run = run;
   }
 
@@ -88,6 +88,7 @@ export class Waits {
     const line = next === undefined ? stop.line : this.#locate(stop.line, next);
     if (line === undefined || this.#isDispatch(stop.line)) return;
     line.waited = (line.waited ?? 0) + duration;
+    this.#run.waits?.push({ line, from: stop.since, to: this.#run.now() });
     for (const waiter of [line, ...listCallers(line)]) {
       if (waiter.thread === thread) waiter.wokeAt = this.#run.now();
     }

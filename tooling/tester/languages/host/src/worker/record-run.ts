@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { Execution, Nanoseconds, TraceEvent, Visit } from "@gossip-glomers/trace";
 import { printComparedEvents } from "../record/compared-events.ts";
-import type { FailureSubject, Recorder } from "../record/recorder.ts";
+import type { Delay, FailureSubject, Recorder } from "../record/recorder.ts";
 import type { Wait } from "../record/stalls.ts";
 
 /** Stop recording at these limits, so that the code listing does not delay the report too long. */
@@ -26,6 +26,10 @@ export interface RecordingRequest {
   readonly visits: readonly Visit[];
   /** Also record the line at which the node was blocked during this wait. */
   readonly wait?: Wait | undefined;
+  /** Also record the line at which the sender of a late message waited, while it held the value. */
+  readonly delay?: Delay | undefined;
+  /** Also record the first line with which this node printed text to stdout. */
+  readonly printer?: string | undefined;
   /** The last message in which a node sent a lost value. If set, look for what stopped the resending. */
   readonly lastAttempt?: number | undefined;
   /** If set, also record the first time from then on that the timer behind `lastAttempt` fired. */
@@ -49,6 +53,7 @@ export async function recordExecutions(
 ): Promise<readonly Execution[]> {
   const { until, digest } = request;
   recorder.focusOn(request.messages, request.subject);
+  if (request.delay !== undefined) recorder.recordWaits();
   const end = new AbortController();
   const deadline = readClockMs() + MAX_RECORDING_MS;
   const write = (event: TraceEvent): void => {

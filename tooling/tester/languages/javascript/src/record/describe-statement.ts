@@ -9,6 +9,9 @@ import { listBoundNames } from "../build/hoist-exports.ts";
 /** Methods that mutate arrays, maps and sets. */
 const MUTATOR = /^(add|clear|delete|fill|pop|push|reverse|set|shift|sort|splice|unshift)$/;
 
+/** The methods that return the entry of a map. */
+export const LOOKUP: RegExp = /^get(OrInsert(Computed)?)?$/;
+
 /** The methods that pick or combine values. */
 const SELECTOR = /^(at|concat|filter|find\w*|flatMap|get|has|includes|indexOf|map|max|min|reduce|slice)$/;
 
@@ -133,7 +136,7 @@ function nameContainer(node: AnyNode, locals: Locals): string | null {
       return nameState(node, locals) ?? nameContainer(node.object, locals);
     }
     case "CallExpression":
-      if (node.callee.type !== "MemberExpression" || getPropertyName(node.callee) !== "get") return null;
+      if (node.callee.type !== "MemberExpression" || !LOOKUP.test(getPropertyName(node.callee))) return null;
       return nameContainer(node.callee.object, locals);
     case "LogicalExpression":
     case "AssignmentExpression":

@@ -1,5 +1,6 @@
 /** The hooks that `instrument.ts` inserts. They track each function call, and report to `script-recorder.ts`. */
 import { types } from "node:util";
+import { isWrite } from "@gossip-glomers/host/record/accesses";
 import { RunningCall } from "@gossip-glomers/host/record/calls";
 import type { AccessKind, DraftLine } from "@gossip-glomers/host/record/drafts";
 import { FIRST_THREAD, type ScriptRecorder } from "./script-recorder.ts";
@@ -107,7 +108,8 @@ class Call {
    * @param read - returns the owner of that name, its value, and the keys that are followed from there
    */
   access(kind: AccessKind, name: string, read: () => readonly unknown[]): void {
-    if (this.#openLine === undefined || this.#openLine.isSurplus) return;
+    // A late iteration of a long loop is kept only if it writes the missing value, so skip its reads.
+    if (this.#openLine === undefined || (this.#openLine.isSurplus && !isWrite({ kind }))) return;
     try {
       this.#getProcess()?.addAccess(this.#openLine, kind, name, read());
     } catch {

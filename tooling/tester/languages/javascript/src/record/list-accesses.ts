@@ -3,7 +3,7 @@
 import type { AccessKind } from "@gossip-glomers/host/record/drafts";
 import type { AnyNode, CallExpression } from "acorn";
 import { base, recursive } from "acorn-walk";
-import { findTarget, getPropertyName, listHead } from "./describe-statement.ts";
+import { findTarget, getPropertyName, LOOKUP, listHead } from "./describe-statement.ts";
 
 /** For `links.get(peer).queue`, the root is `links`, and the keys are `peer` and "queue". */
 export interface StatePath {
@@ -105,7 +105,7 @@ function toPath(node: AnyNode): StatePath | null {
     case "CallExpression": {
       const [key] = node.arguments;
       if (node.callee.type !== "MemberExpression" || key === undefined) return null;
-      return getPropertyName(node.callee) === "get" ? extend(node.callee.object, key) : null;
+      return LOOKUP.test(getPropertyName(node.callee)) ? extend(node.callee.object, key) : null;
     }
     default:
       return null;
