@@ -2,6 +2,7 @@
  * Stops the user's code in an endless loop, or before its trace exhausts memory. The checks run inside that
  * code, because a browser has no thread that could interrupt it.
  */
+import type { Check } from "@gossip-glomers/challenges";
 import { explainStorm, renderFinding } from "@gossip-glomers/diagnostics";
 import { explainStop, StallDetector } from "@gossip-glomers/engine/watchdog";
 import { createStoppedRun, type LineNote, type StoppedRun } from "@gossip-glomers/report/play";
@@ -80,14 +81,14 @@ export class RunGuard {
     this.#hasLooped = true;
     if (!this.#steps.observe(this.#events.length, 1)) return;
     const [headline, because] = explainStop({ kind: "loop", line, iterations });
-    this.#stop(createStoppedRun(headline, because, line));
+    this.#stop(createStoppedRun(headline, because, line), "stopped");
   }
 
   /** Counts a call as a step. This catches endless async recursion, which never overflows the stack. */
   countCall(line: number): void {
     if (!this.#steps.observe(this.#events.length, 1)) return;
     const [headline, because] = explainStop({ kind: "calls", line, steps: MAX_STEPS_BETWEEN_EVENTS });
-    this.#stop(createStoppedRun(headline, because, line));
+    this.#stop(createStoppedRun(headline, because, line), "stopped");
   }
 
   countCaughtError(error: unknown): void {
@@ -143,7 +144,7 @@ export class RunGuard {
     const simulatedSeconds = (this.#events.at(-1)?.at ?? 0) / NANOSECONDS_PER_SECOND;
     const progress = `Stopped after ${simulatedSeconds.toFixed(1)} simulated seconds and ${messages.length} messages.`;
     const because = `${story?.because ?? ""} ${progress}${this.#citeSender(messageId)}`;
-    this.#stop(createStoppedRun(headline, because.trimStart()));
+    this.#stop(createStoppedRun(headline, because.trimStart()), "storm");
   }
 
   /**
@@ -171,9 +172,10 @@ export class RunGuard {
     if (note !== null) this.#stop(createCodeErrorRun(note));
   }
 
-  #stop(stopped: StoppedRun): never {
+  /** @param failedCheck - null if the reason for the stop breaks no condition by itself, such as a caught error */
+  #stop(stopped: StoppedRun, failedCheck: Check | null = null): never {
     this.#stopError = new Error(stopped.headline);
-    this.#onStop(stopped);
+    this.#onStop({ ...stopped, failedCheck });
     throw this.#stopError;
   }
 }

@@ -5,14 +5,15 @@
 import type { Check, Evidence, MetricName } from "@gossip-glomers/challenges";
 import type { PageData } from "../page-data.ts";
 
-export type RunResponse = (FinishedRun | StoppedRun) & {
-  readonly evidence?: Evidence;
+export type RunResponse = (FinishedRun | StoppedRun) & { readonly evidence?: Evidence };
+
+interface CheckedRun {
   /** The check that the run failed, apart from those in `limits`. Null or omitted if it is unknown. */
   readonly failedCheck?: Check | null;
-};
+}
 
 /** A run that reached its end and has a verdict. */
-export interface FinishedRun {
+export interface FinishedRun extends CheckedRun {
   readonly kind: "finished";
   readonly data: PageData;
   /** The text of `trace.jsonl`. It is empty for a valid grading run, whose trace can be 20 MB. */
@@ -30,7 +31,7 @@ export interface FinishedRun {
 }
 
 /** A run without a verdict: a syntax error, an endless loop, a message storm, a node that does not start. */
-export interface StoppedRun {
+export interface StoppedRun extends CheckedRun {
   readonly kind: "stopped";
   readonly headline: string;
   readonly because: string;
