@@ -3,8 +3,14 @@ import { type Anomaly, hasFlood, isWrongAnswer } from "@gossip-glomers/checkers"
 import type { UnexplainedOutcome } from "@gossip-glomers/engine/data";
 import type { Check } from "./conditions.ts";
 
-/** A node that crashes, or whose messages are unreadable, also loses data. Reports lead with these causes. */
-const ROOT_CAUSES: readonly Anomaly["check"][] = ["deadlock", "exit", "bad-output", "unanswered-type"];
+/** A node that crashes, or whose replies are malformed, also fails other checks. Reports lead with these causes. */
+const ROOT_CAUSES: readonly Anomaly["check"][] = [
+  "deadlock",
+  "exit",
+  "bad-output",
+  "altered-step",
+  "unanswered-type",
+];
 
 /**
  * Returns null if the failure proves nothing about the nodes: a checker could not decide, or virtual time could

@@ -39,7 +39,7 @@ export const maelstromChallenges = defineCommand({
     list: flag({ flags: "--list", description: "print the table without running anything" }),
     solutions: flag({
       flags: "--solutions",
-      description: "test the bundled solutions instead of the code in this folder",
+      description: "test the bundled solutions; for your own program, use `maelstrom test`",
     }),
     jobs: option({
       flags: "--jobs <n>",
