@@ -2,6 +2,7 @@ import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { admitHistory } from "@gossip-glomers/runner/memory/admit-history";
 import type { MemoryLimits } from "@gossip-glomers/runner/memory/limits";
 import { afterAll, describe, expect, test } from "vitest";
@@ -111,16 +112,16 @@ describe("under a small limit", () => {
       return spawnSync("bash", args, { cwd: directory.path, env: environment, encoding: "utf8" });
     }
 
-    test.each([
-      [850_000, "870 MB"],
-      [1_000_000, "1.0 GB"],
-    ])("of %i KiB, an endless pipe is refused, and the next history is checked", (kibibytes, size) => {
-      write("next.edn", WRITE);
-      const { status, stdout, stderr } = checkInShell(kibibytes, '/dev/stdin next.edn < <(yes "$2")');
-      expect(stderr).toMatch(/^\/dev\/stdin is too large: [^\n]*\n$/);
-      expect(stderr).toContain(`the ${size} that ulimit -d allows`);
-      expect(stdout).toMatch(/^next\.edn +lin-kv +VALID/m);
-      expect(status).toBe(254);
-    });
+    test.each([[850_000, "870 MB"], ...includeIfNightly([1_000_000, "1.0 GB"])])(
+      "of %i KiB, an endless pipe is refused, and the next history is checked",
+      (kibibytes, size) => {
+        write("next.edn", WRITE);
+        const { status, stdout, stderr } = checkInShell(kibibytes, '/dev/stdin next.edn < <(yes "$2")');
+        expect(stderr).toMatch(/^\/dev\/stdin is too large: [^\n]*\n$/);
+        expect(stderr).toContain(`the ${size} that ulimit -d allows`);
+        expect(stdout).toMatch(/^next\.edn +lin-kv +VALID/m);
+        expect(status).toBe(254);
+      },
+    );
   });
 });

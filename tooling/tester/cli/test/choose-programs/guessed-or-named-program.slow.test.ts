@@ -321,7 +321,7 @@ describe("in a workspace of solutions, challenges", () => {
   ])("%s", async (_, packageName, modules, origin) => {
     const path = createWorkspace(packageName);
     for (const module of modules) {
-      expect((await glomers(path, "challenges", "1", "--module", module)).code).toBe(1);
+      expect((await glomers(path, "challenges", "1", "--virtual", "--module", module)).code).toBe(1);
     }
     expect(await findDefaultOrigin(path)).toBe(origin);
   });

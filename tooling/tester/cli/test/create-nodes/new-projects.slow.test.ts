@@ -114,12 +114,12 @@ it("the library's bin.ts keeps stdout for messages, although its server prints a
 
 it.skipIf(!hasGo)(
   "the Go template's library supports RPC and the key-value services",
+  { tags: "nightly", timeout: GO_BUILD_TIMEOUT_MS },
   async () => {
     const folder = await runNew(directory, "go-counter", "go", "g-counter");
     copyFileSync(fixture("cas-counter.go"), join(folder, "main.go"));
     await expectCounterToPass(folder);
   },
-  GO_BUILD_TIMEOUT_MS,
 );
 
 /** Checks the files with the settings of the first one's project, and returns the compiler's errors. */

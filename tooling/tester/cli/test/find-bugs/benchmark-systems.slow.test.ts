@@ -1,5 +1,6 @@
 /** Proves that each bug in the benchmark's systems is reachable, whether or not a sweep finds it. */
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { describe, expect, test } from "vitest";
 import { type Bug, SCRIPT_ARGS, SYSTEMS, writeSystem } from "../../bench/system-bugs.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";
@@ -7,7 +8,7 @@ import { type CliResult, glomers, useTempDirectories } from "../utils/glomers.ts
 
 const createDirectory = useTempDirectories();
 
-describe.each(SYSTEMS)("$name", (system) => {
+describe.each([...SYSTEMS.slice(0, 1), ...includeIfNightly(...SYSTEMS.slice(1))])("$name", (system) => {
   function runScript(script: readonly string[], bug?: Bug): Promise<CliResult> {
     const { path } = createDirectory();
     const program = writeSystem(system, join(path, "program"), bug);

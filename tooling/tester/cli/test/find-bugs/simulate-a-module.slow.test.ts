@@ -134,7 +134,9 @@ test("an error in a workload's generator blames the workload", async () => {
   await expect(simulation).rejects.toMatchObject({ name: "WorkloadError", cause });
 });
 
-test("the test that a shrunk failure offers fails with the bug, and passes after the fix", async () => {
+test("the test that a shrunk failure offers fails with the bug, and passes after the fix", {
+  tags: "nightly",
+}, async () => {
   const correct = readFileSync(fixture("gossip.mjs"), "utf8");
   const folder = createLibraryProject({
     "package.json": JSON.stringify({

@@ -1,6 +1,7 @@
 /** One table of nodes runs through `glomers test`, and through `simulate` as a module and as a function. */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { describe, expect, test } from "vitest";
 import type { Server } from "../../src/simulate/api.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
@@ -31,46 +32,6 @@ const MINIATURES: readonly Miniature[] = [
       }`,
   },
   {
-    name: "saves clocks while it loads",
-    source: `const SavedDate = Date;
-      const { hrtime, uptime } = process;
-      const toMs = ([seconds, nanoseconds]) => seconds * 1e3 + nanoseconds / 1e6;
-      const read = () => [SavedDate.now(), toMs(hrtime()), Number(hrtime.bigint()) / 1e6, uptime() * 1e3];
-      export async function work() {
-        const before = read();
-        await sleep();
-        if (read().some((ms, index) => Math.abs(ms - before[index] - 500) > 10)) throw new Error("real clock");
-      }`,
-  },
-  {
-    name: "sets a timer after a stream has ended",
-    source: `import { once } from "node:events";
-      import { Readable } from "node:stream";
-      export async function work() {
-        await sleep();
-        await once(Readable.from(["a", "b"]).resume(), "end");
-        await sleep();
-      }`,
-  },
-  {
-    name: "schedules its own tasks on microtasks and ticks",
-    source: `const schedulers = [queueMicrotask, process.nextTick];
-      const tasks = [];
-      let turn = 0;
-      function schedule(task) {
-        if (tasks.push(task) === 1) schedulers[turn++ % 2](() => tasks.splice(0).forEach((run) => run()));
-      }
-      export async function work() {
-        for (let step = 0; step < 10; step++) await new Promise(schedule);
-        await sleep();
-      }`,
-  },
-  {
-    name: "waits for AbortSignal.timeout",
-    source: `import { once } from "node:events";
-      export const work = () => once(AbortSignal.timeout(500), "abort");`,
-  },
-  {
     name: "keeps state in its module",
     source: `let owner;
       export function work(id) {
@@ -85,9 +46,50 @@ const MINIATURES: readonly Miniature[] = [
       export const work = () => readFile(new URL("./package.json", import.meta.url)).then(sleep);`,
     advice: REAL_IO,
   },
-  {
-    name: "awaits zlib",
-    source: `import { promisify } from "node:util";
+  ...includeIfNightly<Miniature>(
+    {
+      name: "saves clocks while it loads",
+      source: `const SavedDate = Date;
+      const { hrtime, uptime } = process;
+      const toMs = ([seconds, nanoseconds]) => seconds * 1e3 + nanoseconds / 1e6;
+      const read = () => [SavedDate.now(), toMs(hrtime()), Number(hrtime.bigint()) / 1e6, uptime() * 1e3];
+      export async function work() {
+        const before = read();
+        await sleep();
+        if (read().some((ms, index) => Math.abs(ms - before[index] - 500) > 10)) throw new Error("real clock");
+      }`,
+    },
+    {
+      name: "sets a timer after a stream has ended",
+      source: `import { once } from "node:events";
+      import { Readable } from "node:stream";
+      export async function work() {
+        await sleep();
+        await once(Readable.from(["a", "b"]).resume(), "end");
+        await sleep();
+      }`,
+    },
+    {
+      name: "schedules its own tasks on microtasks and ticks",
+      source: `const schedulers = [queueMicrotask, process.nextTick];
+      const tasks = [];
+      let turn = 0;
+      function schedule(task) {
+        if (tasks.push(task) === 1) schedulers[turn++ % 2](() => tasks.splice(0).forEach((run) => run()));
+      }
+      export async function work() {
+        for (let step = 0; step < 10; step++) await new Promise(schedule);
+        await sleep();
+      }`,
+    },
+    {
+      name: "waits for AbortSignal.timeout",
+      source: `import { once } from "node:events";
+      export const work = () => once(AbortSignal.timeout(500), "abort");`,
+    },
+    {
+      name: "awaits zlib",
+      source: `import { promisify } from "node:util";
       import { gunzip, gzip } from "node:zlib";
       export async function work() {
         const text = await promisify(gunzip)(await promisify(gzip)("text", { level: 1 }));
@@ -95,8 +97,9 @@ const MINIATURES: readonly Miniature[] = [
         if (String(text) !== "text" || error.code !== "Z_DATA_ERROR") throw new Error("wrong result");
         await sleep();
       }`,
-    advice: REAL_IO,
-  },
+      advice: REAL_IO,
+    },
+  ),
 ];
 
 const OPTIONS = { workload: "echo", nodes: 2, latency: 10, rate: 5, timeLimit: 3, seeds: [4] } as const;

@@ -76,14 +76,19 @@ function verifyCulprits(findings: readonly Finding[], full: Run): readonly strin
   return innocent.map(({ sentence }) => `Innocent request: ${sentence}`);
 }
 
-test.each(listFolder(STORIES))("all claims hold about the recorded run %s", (name) => {
+// The names begin with the workload, so every fifth one is a sample of all workloads.
+const RECORDED_RUNS = listFolder(STORIES).flatMap((name, index) =>
+  index % 5 === 0 ? [name] : includeIfNightly(name),
+);
+
+test.each(RECORDED_RUNS)("all claims hold about the recorded run %s", (name) => {
   const { header, events } = readTrace(join(STORIES, name));
   verifyReducedRun(header.workload, events);
 });
 
 test("the recorded runs yield enough claims to be a real check", () => {
-  expect(verifiedCounts.failures).toBeGreaterThan(40);
-  expect(verifiedCounts.proofs).toBeGreaterThan(40);
+  expect(verifiedCounts.failures).toBeGreaterThan(RECORDED_RUNS.length / 2);
+  expect(verifiedCounts.proofs).toBeGreaterThan(RECORDED_RUNS.length / 2);
 });
 
 /** Each thread of Maelstrom writes one file of the journal, and a shared store may lack any of them. */

@@ -46,8 +46,8 @@ async function report(file: string, args: readonly string[], edit = (source: str
 describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
   test.for([
     ["clear-outbox.ts", "3b", "await node.rpc", "outbox.add", "outbox.clear()"],
-    ["lazy_log.py", "5a", "await restore", "logs[key].append", "logs[key] = [] (was ["],
     ...includeIfNightly(
+      ["lazy_log.py", "5a", "await restore", "logs[key].append", "logs[key] = [] (was ["],
       ["saved-counter.ts", "2", "await kv.write", "counter += 1", "counter = reached + 1"],
       ["shared-result.ts", "6b", "await tellPeers", "done = apply", "return { txn: done"],
       ["late_dedupe.py", "4", "await seq_kv.write", "applied.add", "applied.add"],

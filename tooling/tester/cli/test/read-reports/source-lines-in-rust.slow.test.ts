@@ -90,7 +90,7 @@ describe.runIf(isSupported)("a report on Rust", () => {
     expect(listSenders(folder.path)).toEqual(["init_ok none", "generate_ok none"]);
   });
 
-  it("names the line at which a thread was paused between two locks", async () => {
+  it("names the line at which a thread was paused between two locks", { tags: "nightly" }, async () => {
     const { text } = await run("gap", CONTENTION);
     const findings = await readFindings(folder.path);
     const line = expect.toBeOneOf([locate("reads", SOURCES), locate("writes", SOURCES)]);
@@ -110,7 +110,9 @@ describe.runIf(isSupported)("a report on Rust", () => {
     expect(text).not.toContain("goroutine");
   });
 
-  it("leads with the main loop for which requests are queued, and not with a bystander", async () => {
+  it("leads with the main loop for which requests are queued, and not with a bystander", {
+    tags: "nightly",
+  }, async () => {
     const { text } = await run("timer", FEW_REQUESTS);
     const findings = await readFindings(folder.path);
     expectShown(text, findings, "handler-blocked", { on: "mutex", line: locate("main-loop", SOURCES) });
@@ -118,7 +120,9 @@ describe.runIf(isSupported)("a report on Rust", () => {
     expectShown(text, findings, "goroutines-blocked", bystander);
   });
 
-  it("does not blame the idle workers of a pool for a request that they have ignored", async () => {
+  it("does not blame the idle workers of a pool for a request that they have ignored", {
+    tags: "nightly",
+  }, async () => {
     const { code } = await run("pool", FEW_REQUESTS);
     expect(code).toBe(exitCode.invalid);
     const findings = await readFindings(folder.path);

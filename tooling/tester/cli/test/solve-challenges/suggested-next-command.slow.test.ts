@@ -109,7 +109,7 @@ it("builds a node in Rust first, and reports the compiler's error", async () => 
   expect(code).toBe(254);
 });
 
-it("--watch runs the challenge again once the node is saved", async () => {
+it("--watch runs the challenge again once the node is saved", { tags: "nightly" }, async () => {
   const folder = await create("watched", "--empty");
   const solved = await create("watched-solved");
   const watch = spawnGlomers(folder, ["challenges", "1", "--watch"], undefined, WITH_PROCESS_RUN);

@@ -107,7 +107,9 @@ test("glomers test stops in a module with a disk, and makes the same run as with
   expect(existsSync(join(folder, "last.txt"))).toBe(false);
 });
 
-test("simulate stops in a module with a disk, and keeps the nodes' errors from the test", async () => {
+test("simulate stops in a module with a disk, and keeps the nodes' errors from the test", {
+  tags: "nightly",
+}, async () => {
   const folder = createLibraryProject({ "server.ts": SERVER, "check.js": SIMULATE });
   const { code, stops } = await debug(folder, ["check.js"], findBreakLine(SERVER));
   expect(stops).toContain(`generate:${findBreakLine(SERVER)}`);
@@ -115,7 +117,7 @@ test("simulate stops in a module with a disk, and keeps the nodes' errors from t
   expect(existsSync(join(folder, "last.txt"))).toBe(false);
 });
 
-test("a source map leads to the user's line if the compiler has moved it", async () => {
+test("a source map leads to the user's line if the compiler has moved it", { tags: "nightly" }, async () => {
   // A namespace needs the TypeScript compiler, which drops the blank lines.
   const source = `namespace Limits { export const ids = 1; }${"\n".repeat(40)}${SERVER}`;
   const folder = createLibraryProject({ "server.ts": source });

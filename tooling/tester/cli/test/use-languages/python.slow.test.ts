@@ -81,7 +81,9 @@ assert open(os.path.join(os.path.dirname(__file__), "data.txt")).read() == "4"
     expect(code, out).toBe(exitCode.valid);
   });
 
-  it("is watched through a syntax error, and so is the file that it imports", async () => {
+  it("is watched through a syntax error, and so is the file that it imports", {
+    tags: "nightly",
+  }, async () => {
     const folder = createProject({ "echo.py": `import names\n${ECHO}`, "names.py": "def unfinished(" });
     const watch = spawnGlomers(folder, ["test", ...ONE_ECHO, "--module", "echo.py", "--watch"]);
     await watch.waitForOutput(describeWait(["."]));

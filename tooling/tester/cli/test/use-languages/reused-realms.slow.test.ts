@@ -1,6 +1,7 @@
 /** A process may get the realm of an earlier process, and must not be able to tell. */
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { beforeEach, expect, test, vi } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
@@ -59,17 +60,19 @@ test.each([
   "own",
   "shared",
   "globalThis",
-  "process",
   "Array.prototype",
-  "JSON.parse",
-  "Intl.Collator",
-  "Temporal",
-  "Object.getPrototypeOf([].values())",
-  "echo.echo",
-  "RpcError.prototype",
   "node.rpc",
-  "node.runtime.send",
-  "Object.getPrototypeOf(node.runtime)",
+  ...includeIfNightly(
+    "process",
+    "JSON.parse",
+    "Intl.Collator",
+    "Temporal",
+    "Object.getPrototypeOf([].values())",
+    "echo.echo",
+    "RpcError.prototype",
+    "node.runtime.send",
+    "Object.getPrototypeOf(node.runtime)",
+  ),
 ])("a node does not see what an earlier node stored in %s", async (holder) => {
   // Store only in a reused realm, because a change to a built-in object ends all reuse.
   const path = createServer(`if ((${holder}.owner ?? node) !== node) request.echo = "leaked";
@@ -121,7 +124,7 @@ test("a variable in the installed library does not outlive its process, whatever
   expectReuseBeforeLastSeed();
 });
 
-test("the data of killed processes does not use up the memory limit", async () => {
+test("the data of killed processes does not use up the memory limit", { tags: "nightly" }, async () => {
   const preamble = `import "node:fs";
     const megabytes = Array.from({ length: 20 }, () => Array(125_000).fill(0.5));`;
   const folder = createLibraryProject({ "server.js": writeEchoServer("megabytes.reverse();", preamble) });
