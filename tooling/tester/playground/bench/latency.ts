@@ -61,7 +61,8 @@ async function measureSeedChanges(url: string): Promise<readonly number[]> {
       const previous = readSettings();
       const startedAt = performance.now();
       element.click();
-      while (readSettings() === previous) await new Promise(requestAnimationFrame);
+      // The settings disappear during the run.
+      while ([previous, undefined].includes(readSettings())) await new Promise(requestAnimationFrame);
       elapsedMs.push(performance.now() - startedAt);
     }
     return elapsedMs;

@@ -1,6 +1,6 @@
-import type { PrecomputedRun } from "../src/app/displayed-run.ts";
 import { prepareRun } from "../src/editor/prepare-run.ts";
 import { getStep } from "../src/lessons/steps.ts";
+import type { PrecomputedRun } from "../src/state/displayed-run.ts";
 import { simulate } from "../src/worker/simulate.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
 

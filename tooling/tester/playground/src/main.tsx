@@ -13,13 +13,15 @@ import "./require-browser.ts";
 import "./style.css";
 import { render } from "preact";
 import { App } from "./app/app.tsx";
-import { createDisplayedRun, type DisplayedRun, type PrecomputedRun } from "./app/displayed-run.ts";
 import { ProgramApp } from "./app/program-app.tsx";
 import { readEmbedded } from "./embedded.ts";
 import { fontsLoaded } from "./fonts.ts";
-import { getStep } from "./lessons/steps.ts";
 import { createWorker } from "./runner/create-worker.ts";
+import { createDisplayedRun, type DisplayedRun, type PrecomputedRun } from "./state/displayed-run.ts";
 import { loadWorkspace } from "./workspace/load-workspace.ts";
+import { savedWork } from "./workspace/saved-work.ts";
+import { Session } from "./workspace/session.ts";
+import { tabStorage } from "./workspace/storage.ts";
 import { isSameWorkspace, type Workspace } from "./workspace/workspace.ts";
 
 function findPrecomputedRun(workspace: Workspace): DisplayedRun | null {
@@ -30,18 +32,14 @@ function findPrecomputedRun(workspace: Workspace): DisplayedRun | null {
 
 async function start(root: HTMLElement): Promise<void> {
   const [loaded] = await Promise.all([loadWorkspace(location.hash), fontsLoaded]);
-  const { workspace } = loaded;
   root.textContent = "";
   const programJson = readEmbedded("program");
   if (programJson === "") {
-    const initialRun = findPrecomputedRun(workspace);
-    render(<App createWorker={createWorker} initialWorkspace={loaded} initialRun={initialRun} />, root);
+    const session = new Session(savedWork, tabStorage, loaded);
+    const initialRun = findPrecomputedRun(session.workspace);
+    render(<App createWorker={createWorker} session={session} initialRun={initialRun} />, root);
   } else {
-    const program = JSON.parse(programJson);
-    render(
-      <ProgramApp createWorker={createWorker} program={program} initialStep={getStep(workspace.step)} />,
-      root,
-    );
+    render(<ProgramApp createWorker={createWorker} program={JSON.parse(programJson)} />, root);
   }
 }
 

@@ -35,3 +35,9 @@ export class FakeStorage implements BrowserStorage {
     return new SavedWork(new BufferedStorage(() => this));
   }
 }
+
+/** Returns the `sessionStorage` of a new tab. */
+export function createTabStorage(items: Readonly<Record<string, string>> = {}): BufferedStorage {
+  const storage = new FakeStorage(items);
+  return new BufferedStorage(() => storage);
+}

@@ -31,7 +31,7 @@ browserTest("text typed at the end of a line with a note stays on that line", as
   expect(changed).toEqual([expect.stringMatching(/^ +node\.send\(.* \/\/ two$/)]);
 });
 
-browserTest("a new explanation scrolls to the top, and unfinished code does not replace it", async () => {
+browserTest("a new explanation scrolls to the top, and an error in the code replaces it", async () => {
   const { page } = await openPage(`${PAGE_URL}#3b`);
   await page.getByText("Values by node").waitFor();
   const panel = page.locator(".run-panel");
@@ -48,15 +48,12 @@ browserTest("a new explanation scrolls to the top, and unfinished code does not 
   await page.keyboard.press("End");
   await page.keyboard.type("\nnode.send(other");
   await page.locator('.cm-line.has-note[data-note="other is not defined"]').waitFor();
-  expect(await headline.textContent()).toMatch(NEVER_RECEIVED);
-  expect(await page.locator(".pending-error").textContent()).toMatch(/^Line \d+: other is not defined/);
+  await headline.filter({ hasText: "other is not defined" }).waitFor();
   await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.type("try { broadcast.");
   await page.locator(".cm-tooltip-autocomplete", { hasText: "topology" }).waitFor();
   await page.keyboard.type("read;");
   await page.locator('.cm-line.has-note[data-note*="Missing catch"]').waitFor();
-  expect(await headline.textContent()).toMatch(NEVER_RECEIVED);
-  await page.keyboard.press("ControlOrMeta+Enter");
   await headline.filter({ hasText: "Missing catch" }).waitFor();
 });
 

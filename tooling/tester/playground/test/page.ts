@@ -41,7 +41,10 @@ export async function openIsolatedPage(
 
 async function resetPage(page: Page): Promise<void> {
   if (!page.url().startsWith("file:")) return;
-  await page.evaluate(() => localStorage.clear());
+  await page.evaluate(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+  });
   // Navigating to another fragment would not reload the page.
   await page.goto("about:blank");
 }

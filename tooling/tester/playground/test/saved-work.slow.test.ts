@@ -57,8 +57,11 @@ browserTest("code is restored after an edited solution, a reset and an edited li
   await expectToRestore(page, "// mine");
 
   await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(getStep("1")), code: "// theirs" })}`);
-  await page.getByText("This code came from a link.").waitFor();
+  await page.getByText("You opened a link.").waitFor();
   await prependText(page, "// comment\n");
+  await page.reload();
+  await page.getByText("You opened a link.").waitFor();
+  expect(await readCode(page)).toBe("// comment\n// theirs");
   await replaceCode(page, "Show a solution");
   await page.reload();
   await expectToRestore(page, "// mine");
@@ -140,8 +143,11 @@ browserTest("settings enforce their ranges, adapt the partition, and survive a r
   await page.reload();
   await header.waitFor();
   await page.getByRole("button", { name: "Remove partition" }).waitFor();
+  await press(page, "Settings");
+  await setField(page, "Latency", "abc");
   await press(page, "Use the defaults");
   await page.locator(".explanation header", { hasText: /5 nodes.*seed 3/ }).waitFor();
+  expect(await page.getByRole("textbox", { name: "Latency" }).inputValue()).toBe("20");
   expect(errors).toEqual([]);
 });
 

@@ -46,7 +46,8 @@ export const play = defineCommand({
     const runner = subject === null ? null : await ProgramRunner.create(subject, directory, signal);
     // Import lazily, because Node's HTTP server is slow to load and most commands do not need it.
     const { createPlayServer } = await import("../serve/play-server.ts");
-    await serveUntilAborted(signal, createPlayServer({ page, runner }), "127.0.0.1", port, (baseUrl) => {
+    const server = createPlayServer({ page, runner, challengeId });
+    await serveUntilAborted(signal, server, "127.0.0.1", port, (baseUrl) => {
       const url = challengeId === null ? baseUrl : `${baseUrl}#${challengeId}`;
       const purpose = subject === null ? "is the playground" : `runs ${subject.file} whenever it changes`;
       output.print(`${url} ${purpose}. Press Ctrl-C to stop.`);

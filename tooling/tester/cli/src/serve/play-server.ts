@@ -1,7 +1,7 @@
 /**
  * The HTTP server of `glomers play`. It serves the playground page and, for a program on disk, two endpoints:
  *
- *     POST /run      takes options and a seed, and replies with the outcome of the run
+ *     POST /run      takes options and a seed, and replies with the outcome; disconnecting cancels the run
  *     GET  /changes  sends a server-sent event whenever the program's files change
  */
 import { createServer, type Server, type ServerResponse } from "node:http";
@@ -16,11 +16,14 @@ export interface PlayServerConfig {
   readonly page: Uint8Array;
   /** Null if the user writes the node in the page. */
   readonly runner: ProgramRunner | null;
+  /** The challenge on which a program is tested if the URL names none. */
+  readonly challengeId: string | null;
 }
 
-export function createPlayServer({ page, runner }: PlayServerConfig): Server {
+export function createPlayServer({ page, runner, challengeId }: PlayServerConfig): Server {
   const standaloneHtml = brotliDecompressSync(page).toString("utf8");
-  const html = runner === null ? standaloneHtml : adaptPageToProgram(standaloneHtml, runner.subject);
+  const html =
+    runner === null ? standaloneHtml : adaptPageToProgram(standaloneHtml, runner.subject, challengeId);
   return createServer(async (request, response) => {
     if (!isAllowedHost(LOOPBACK_HOSTS, request.headers.host)) {
       return respond(response, 403, "This name is not served.");
@@ -31,8 +34,9 @@ export function createPlayServer({ page, runner }: PlayServerConfig): Server {
     if (route === "GET /changes") return void streamChanges(runner, response);
     // Requiring JSON prevents cross-site request forgery: another site can post a form here, but not JSON.
     if (route === "POST /run" && request.headers["content-type"] === "application/json") {
+      const disconnected = watchDisconnection(response);
       const body = await json(request).catch(() => null);
-      const outcome = await runner.run(parseRunRequest(body));
+      const outcome = await runner.run(parseRunRequest(body), disconnected);
       return respond(response, 200, JSON.stringify(outcome), "application/json");
     }
     respond(response, 404, "There is nothing here.");
@@ -43,8 +47,12 @@ export function createPlayServer({ page, runner }: PlayServerConfig): Server {
  * Embeds the program's name in the page. Also changes the content security policy to allow requests to this
  * server and forbid `eval`.
  */
-export function adaptPageToProgram(html: string, { kind, file }: Pick<Subject, "kind" | "file">): string {
-  const data = JSON.stringify({ name: file, kind }).replaceAll("<", "\\u003c");
+export function adaptPageToProgram(
+  html: string,
+  { kind, file }: Pick<Subject, "kind" | "file">,
+  challengeId: string | null,
+): string {
+  const data = JSON.stringify({ name: file, kind, challengeId }).replaceAll("<", "\\u003c");
   const script = `<script type="application/json" id="program">${data}</script>`;
   // Insert the script with a function, because a replacement string would expand `$&` in the file name.
   return html
@@ -55,11 +63,15 @@ export function adaptPageToProgram(html: string, { kind, file }: Pick<Subject, "
 
 async function streamChanges(runner: ProgramRunner, response: ServerResponse): Promise<void> {
   response.writeHead(200, { "Content-Type": "text/event-stream", "Cache-Control": "no-store" });
-  const disconnected = new AbortController();
-  response.on("close", () => disconnected.abort());
-  for await (const version of runner.watchVersions(disconnected.signal)) {
+  for await (const version of runner.watchVersions(watchDisconnection(response))) {
     response.write(`data: ${version}\n\n`);
   }
+}
+
+function watchDisconnection(response: ServerResponse): AbortSignal {
+  const controller = new AbortController();
+  response.on("close", () => controller.abort("the page no longer wants the result"));
+  return controller.signal;
 }
 
 /** A field that is missing or of the wrong type gets a default. */

@@ -28,18 +28,13 @@ export interface RunRequest {
   readonly challengeId: string | null;
 }
 
-interface ActiveRun {
-  readonly controller: AbortController;
-  readonly finished: Promise<unknown>;
-}
-
 /** Runs one test at a time, because its processes need the whole machine. */
 export class ProgramRunner {
   readonly subject: Subject;
   readonly #directory: string;
   readonly #watcher: InputWatcher;
   readonly #shutdown: AbortSignal;
-  #latestRun: ActiveRun | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
   /** The last program that loaded successfully. It is reused until its files change. */
   #loaded: { readonly snapshot: string; readonly program: Program } | null = null;
 
@@ -60,24 +55,19 @@ export class ProgramRunner {
   }
 
   /**
-   * Cancels the previous run and starts a new one.
+   * Starts a run once the earlier ones have ended. They may belong to other tabs, which still want their results.
    *
-   * @returns the same reply as the playground's worker, but without links to source lines; or null if a
-   *   later run cancelled this one
+   * @returns the same reply as the playground's worker, but without links to source lines; or null if the
+   *   run was cancelled
    */
-  async run(request: RunRequest): Promise<RunResponse | null> {
-    const previous = this.#latestRun;
-    previous?.controller.abort("another run was asked for");
-    const controller = new AbortController();
-    // The previous run's nodes must exit before the new ones start.
-    const finished = Promise.resolve(previous?.finished).then(() =>
-      this.#execute(request, controller.signal),
-    );
-    this.#latestRun = { controller, finished };
-    return finished;
+  run(request: RunRequest, cancellation: AbortSignal): Promise<RunResponse | null> {
+    const response = this.#queue.then(() => this.#execute(request, cancellation));
+    this.#queue = Promise.allSettled([response]).then(() => {});
+    return response;
   }
 
   async #execute(request: RunRequest, cancellation: AbortSignal): Promise<RunResponse | null> {
+    if (cancellation.aborted) return null;
     const { seed } = request;
     const { kind, file, args } = this.subject;
     const testArguments = [...splitShellWords(request.options), `--${kind}`, file];

@@ -6,53 +6,44 @@ import { listUnmeasuredLimits } from "@gossip-glomers/report/play";
 import type { RunCode } from "@gossip-glomers/trace";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { documentParsed } from "../embedded.ts";
+import { findBaselineStep } from "../lessons/baseline.ts";
 import { describeFailure } from "../lessons/grading.ts";
 import { createUncheckedRule, listRules } from "../lessons/rules.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
-import { WorkerRunner } from "../runner/worker-runner.ts";
-import type { LoadedWorkspace } from "../workspace/load-workspace.ts";
+import type { DisplayedRun } from "../state/displayed-run.ts";
+import { type Grading, hasPassed } from "../state/grader.ts";
 import { getPartition } from "../workspace/options.ts";
 import { savedWork } from "../workspace/saved-work.ts";
-import type { RunSettings } from "../workspace/workspace.ts";
+import type { Session } from "../workspace/session.ts";
+import { createWorkspace, type RunSettings } from "../workspace/workspace.ts";
 import { Actions } from "./actions.tsx";
 import { ChallengeNav } from "./challenge-nav.tsx";
 import { CodeNotices } from "./code-notices.tsx";
 import { CodePanel } from "./code-panel.tsx";
-import type { DisplayedRun } from "./displayed-run.ts";
 import { GradeBanner } from "./grade-banner.tsx";
 import { Layout } from "./layout.tsx";
 import { Lesson } from "./lesson.tsx";
 import { type Pane, PaneLinks, PaneNav } from "./pane-nav.tsx";
 import { RunPanel } from "./run-panel.tsx";
-import { SettingsNotice } from "./settings-notice.tsx";
+import { PreviewNotice, SettingsNotice } from "./settings-notice.tsx";
 import { UploadedRun } from "./uploaded-run.tsx";
-import { type Grading, type GradingFailure, hasPassed, useGrading } from "./use-grading.ts";
 import { useRecordedCode } from "./use-recorded-code.ts";
-import { type RunState, useRun } from "./use-run.ts";
-import { useSession } from "./use-session.ts";
+import { useTab } from "./use-tab.ts";
 import { useUpload } from "./use-upload.ts";
 
 interface Props {
   readonly createWorker: () => Worker;
-  readonly initialWorkspace: LoadedWorkspace;
+  readonly session: Session;
   /** The precomputed run of the initial workspace, if there is one. */
   readonly initialRun: DisplayedRun | null;
 }
 
-export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.Element {
-  const controls = useSession(initialWorkspace);
-  const { session, update } = controls;
-  const { workspace, link, isLinkCode } = session;
+export function App({ createWorker, session, initialRun }: Props): JSX.Element {
+  const { tab, update } = useTab(session, initialRun, createWorker);
+  const { workspace, run, grading } = tab.screen;
+  const { link } = session;
   const step = getStep(workspace.step);
-
-  const runner = useMemo(() => new WorkerRunner(createWorker), [createWorker]);
-  useEffect(() => void documentParsed.then(() => runner.startSpareWorker()), [runner]);
-  const incompleteCode = useRef<string | null>(null);
-  const runState = useRun(runner, workspace, initialRun, incompleteCode);
-  const recordedCode = useRecordedCode(createWorker, runState);
-  const submission = { step: step.id, code: workspace.code, isLinkCode };
-  const grading = useGrading(() => new WorkerRunner(createWorker), submission, runState.displayed);
+  const recordedCode = useRecordedCode(createWorker, run);
 
   const [pane, setPane] = useState<Pane>("lesson");
   // A phone shows one pane, and the message about an unreadable link is in the code pane.
@@ -60,36 +51,37 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
     if (link === "damaged" || link === "newer") setPane("code");
   }, [link]);
   const [highlightedLine, setHighlightedLine] = useState<number | null>(null);
+  useEffect(() => setHighlightedLine(null), [run]);
   const { upload, openUpload, closeUpload } = useUpload(() => setPane("run"));
   const codePanel = useRef<HTMLElement>(null);
 
   const goToStep = (target: Step): void => {
     setPane("lesson");
     closeUpload();
-    controls.goToStep(target);
+    update(() => session.openStep(target));
   };
   const returnToCode = (): void => {
     closeUpload();
     // The code panel is hidden, and cannot take the focus, until the next render.
     requestAnimationFrame(() => codePanel.current?.focus());
   };
-  const showFailedRun = ({ run, displayed }: GradingFailure): void => {
-    const { options, seed } = run;
-    if (displayed !== null) runState.display(displayed);
-    // An official test is too long to repeat after every edit, and the smoke run has too few requests to
-    // measure limits.
-    const { planned } = run;
-    const endsOnEdit = planned !== null && (planned.kind !== "extra" || planned.name === "smoke");
-    update(() => session.startPreview({ options, seed }, endsOnEdit));
-  };
   const changeSettings = (settings: Partial<RunSettings>): void =>
     update(() => session.changeSettings(settings));
+  const runNow = (): void => tab.runNow();
 
-  const visibleRun = runState.isSlow ? null : runState.displayed;
-  const stepRun = visibleRun?.workspace.step === step.id ? visibleRun : null;
-  const failure = visibleRun === null ? null : describeFailure(visibleRun.response);
-  const misuseNote = useMemo(() => stepRun && findMisuseNote(stepRun, recordedCode), [stepRun, recordedCode]);
-  const runNote = stepRun === null || upload !== null ? null : (getLineNote(stepRun.response) ?? misuseNote);
+  const failure = run === null ? null : describeFailure(run.response);
+  const misuseNote = useMemo(() => run && findMisuseNote(run, recordedCode), [run, recordedCode]);
+  const note = run === null || upload !== null ? null : (getLineNote(run.response) ?? misuseNote);
+  const notice = session.isPreview ? (
+    <PreviewNotice onEndPreview={() => update(() => session.endPreview())} />
+  ) : (
+    <SettingsNotice
+      settings={workspace}
+      defaults={createWorkspace(step)}
+      isRunStopped={run?.response.kind === "stopped" && run.response.line === null}
+      onChangeSettings={changeSettings}
+    />
+  );
   return (
     <>
       <header class="top-bar">
@@ -102,66 +94,58 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
           step={step}
           onSelectStep={goToStep}
           isSolved={isStepSolved}
-          limits={chooseLimits(step, runState, grading)}
+          limits={chooseLimits(step, run, grading)}
           hasPartition={getPartition(workspace.options) !== null}
         >
-          <PaneLinks failure={stepRun === null ? null : failure} onSelect={setPane} />
+          <PaneLinks failure={failure} onSelect={setPane} />
         </Lesson>
         <CodePanel
           sectionRef={codePanel}
           step={step}
           code={workspace.code}
           codeRevision={session.codeRevision}
-          note={runState.pendingError ?? runNote}
-          isStale={runState.isStale}
-          highlightedLine={stepRun === null ? null : highlightedLine}
-          onChange={(code, isIncomplete) => {
-            incompleteCode.current = isIncomplete ? code : null;
-            update(() => session.editCode(code));
-          }}
+          note={note}
+          isStale={run === null}
+          highlightedLine={highlightedLine}
+          onChange={(code, isIncomplete) => update(() => tab.editCode(code, isIncomplete))}
           onReplace={(code) => update(() => session.replaceCode(code))}
-          onRun={runState.runNow}
+          onRun={runNow}
         >
           <CodeNotices
             link={link}
-            isLinkCode={isLinkCode}
             isSavingRefused={savedWork.hasUnsavedChanges}
             onLeaveLink={() => goToStep(step)}
           />
         </CodePanel>
-        {upload !== null && <UploadedRun upload={upload} runner={runner} onClose={returnToCode} />}
+        {upload !== null && (
+          <UploadedRun upload={upload} createWorker={createWorker} onClose={returnToCode} />
+        )}
         {upload === null && (
           <RunPanel
             workspace={workspace}
-            runState={runState}
+            displayed={run}
+            onRun={runNow}
             recordedCode={recordedCode}
             onChangeSettings={changeSettings}
-            notice={
-              <SettingsNotice
-                workspace={workspace}
-                isRunStopped={stepRun?.response.kind === "stopped" && stepRun.response.line === null}
-                isPreview={session.isPreview}
-                onEndPreview={() => update(() => session.endPreview())}
-                onChangeSettings={changeSettings}
-              />
-            }
+            notice={notice}
             onHighlightLine={setHighlightedLine}
           >
             {grading !== null && (
               <GradeBanner
                 grading={grading}
                 step={step}
-                displayed={stepRun}
+                workspace={workspace}
+                displayed={run}
                 onSelectStep={goToStep}
-                onShowFailure={showFailedRun}
+                onShowFailure={(failed) => tab.showFailure(failed)}
               />
             )}
           </RunPanel>
         )}
       </Layout>
-      <PaneNav pane={pane} hasRunPassed={visibleRun === null ? null : failure === null} onSelect={setPane} />
+      <PaneNav pane={pane} hasRunPassed={run === null ? null : failure === null} onSelect={setPane} />
       <p class="visually-hidden" role="status">
-        {describeStatus(runState, stepRun, grading)}
+        {describeStatus(run, grading)}
       </p>
     </>
   );
@@ -173,18 +157,17 @@ function isStepSolved(step: Step): boolean {
 }
 
 /** Returns the limits as measured by the displayed run, or by the official test if grading failed. */
-function chooseLimits(step: Step, runState: RunState, grading: Grading | null): readonly LimitResult[] {
-  const { displayed, isSlow } = runState;
-  let limits: readonly LimitResult[] = [
-    ...listUnmeasuredLimits(step.id),
-    ...listRules(step.id).map(createUncheckedRule),
-  ];
-  if (grading?.failure != null && grading.limits.length > 0) {
-    limits = grading.limits;
-  } else if (displayed?.workspace.step === step.id && displayed.response.kind === "finished") {
-    limits = displayed.response.limits;
+function chooseLimits(step: Step, run: DisplayedRun | null, grading: Grading | null): readonly LimitResult[] {
+  if (grading?.failure != null && grading.limits.length > 0) return grading.limits;
+  if (run?.response.kind === "finished") return run.response.limits;
+  // List every limit even without a result, so that the editor below does not move while the user types.
+  const limits = [...listUnmeasuredLimits(step.id)];
+  const baselineStep = findBaselineStep(step.id);
+  if (baselineStep !== null) {
+    const text = `fewer messages between nodes per operation than in step ${baselineStep.id}`;
+    limits.push({ metric: "msgs/op", text, value: null, violation: null, cause: "" });
   }
-  return isSlow ? limits.map((limit) => ({ ...limit, value: null })) : limits;
+  return [...limits, ...listRules(step.id).map(createUncheckedRule)];
 }
 
 function getLineNote(response: RunResponse): LineNote | null {
@@ -200,11 +183,9 @@ function findMisuseNote({ response, run }: DisplayedRun, code: RunCode | null): 
 }
 
 /** Returns the text that screen readers announce. */
-function describeStatus(runState: RunState, stepRun: DisplayedRun | null, grading: Grading | null): string {
-  const { pendingError, isRunning } = runState;
-  if (pendingError !== null) return `Line ${pendingError.line}: ${pendingError.text}`;
-  if (stepRun === null || isRunning) return "";
-  const failure = describeFailure(stepRun.response);
+function describeStatus(run: DisplayedRun | null, grading: Grading | null): string {
+  if (run === null) return "";
+  const failure = describeFailure(run.response);
   if (failure !== null) return failure;
   if (grading?.failure != null) {
     return `The run is valid, but another test failed: ${grading.failure.headline}`;

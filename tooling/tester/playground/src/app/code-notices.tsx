@@ -1,15 +1,14 @@
-/** Says where the editor's code came from, and warns if the browser does not save it. */
+/** Says that the page shows a link, and warns if the browser does not save it. */
 import type { JSX } from "preact";
 import type { LinkStatus } from "../workspace/load-workspace.ts";
 
 interface Props {
   readonly link: LinkStatus | null;
-  readonly isLinkCode: boolean;
   readonly isSavingRefused: boolean;
   readonly onLeaveLink: () => void;
 }
 
-export function CodeNotices({ link, isLinkCode, isSavingRefused, onLeaveLink }: Props): JSX.Element {
+export function CodeNotices({ link, isSavingRefused, onLeaveLink }: Props): JSX.Element {
   return (
     <>
       {isSavingRefused && (
@@ -39,14 +38,12 @@ export function CodeNotices({ link, isLinkCode, isSavingRefused, onLeaveLink }: 
       {link === "opened" && (
         <p class="notice">
           <span>
-            <b>This code came from a link.</b>{" "}
-            {isLinkCode ? "Yours is unchanged." : "Your edits are saved as a separate version."}
+            <b>You opened a link.</b> Your own code and settings are unchanged, and edits are saved as a
+            separate version.
           </span>
-          {isLinkCode && (
-            <button type="button" class="link" onClick={onLeaveLink}>
-              Back to my code
-            </button>
-          )}
+          <button type="button" class="link" onClick={onLeaveLink}>
+            Back to my code
+          </button>
         </p>
       )}
     </>

@@ -63,7 +63,12 @@ export function CodePanel({ sectionRef, step, onReplace, children, ...editorProp
       </div>
       {children}
       {isPickerOpen && (
-        <VersionPicker versions={otherVersions} onRestore={replace} onClose={() => setPickerOpen(false)} />
+        <VersionPicker
+          versions={otherVersions}
+          solvedCode={savedWork.loadSolvedCode(step)}
+          onRestore={replace}
+          onClose={() => setPickerOpen(false)}
+        />
       )}
       {bundle !== null && <Editor key={step.id} createEditor={bundle.createCodeEditor} {...editorProps} />}
     </section>

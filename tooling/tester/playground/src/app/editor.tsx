@@ -29,9 +29,12 @@ export function Editor(props: EditorProps): JSX.Element {
     return editor.current.destroy;
   }, []);
   useEffect(() => editor.current?.setCode(code), [codeRevision]);
+  // During a run, the last note keeps its space but is invisible, so that no line moves while the user types.
+  const lastNote = useRef(note);
+  if (!isStale) lastNote.current = note;
   useEffect(
-    () => editor.current?.setMarks({ note, isStale, highlightedLine }),
-    [note?.line, note?.text, isStale, highlightedLine],
+    () => editor.current?.setMarks({ note: lastNote.current, isStale, highlightedLine }),
+    [lastNote.current?.line, lastNote.current?.text, isStale, highlightedLine],
   );
   return <div class="editor" ref={container} />;
 }

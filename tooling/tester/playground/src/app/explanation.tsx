@@ -20,8 +20,6 @@ interface Props {
   readonly recordedCode?: RunCode | null;
   /** Receives the source line of the step under the pointer. */
   readonly onHighlightLine?: ((line: number | null) => void) | undefined;
-  /** Whether the user has scrolled down to the details, which must then stay in place. */
-  readonly isScrolled?: () => boolean;
 }
 
 /** The details below the fold are slow to draw, so they wait until a dragged partition has come to rest. */
@@ -34,7 +32,6 @@ export function Explanation({
   run,
   recordedCode = null,
   onHighlightLine,
-  isScrolled,
 }: Props): JSX.Element | null {
   const [selection, setSelection] = useState(NO_SELECTION);
   const previousResponse = useRef(response);
@@ -45,7 +42,6 @@ export function Explanation({
 
   const [showsDetails, setShowsDetails] = useState(false);
   useEffect(() => {
-    if (isScrolled?.()) return;
     setShowsDetails(false);
     const timer = setTimeout(() => setShowsDetails(true), DETAILS_DELAY_MS);
     return () => clearTimeout(timer);

@@ -3,14 +3,16 @@ import { COURSE_ENDING, getTask, nameRun } from "@gossip-glomers/challenges";
 import type { JSX } from "preact";
 import { describeFailure, explainMissedGoal, type GradingRun } from "../lessons/grading.ts";
 import { getNextStep, getPart, type Step } from "../lessons/steps.ts";
+import type { DisplayedRun } from "../state/displayed-run.ts";
+import { type Grading, type GradingFailure, hasPassed } from "../state/grader.ts";
+import { isSameWorkspace, type Workspace } from "../workspace/workspace.ts";
 import { CheckMark } from "./check-mark.tsx";
-import type { DisplayedRun } from "./displayed-run.ts";
 import { Markup } from "./markup.tsx";
-import { type Grading, type GradingFailure, hasPassed } from "./use-grading.ts";
 
 interface Props {
   readonly grading: Grading;
   readonly step: Step;
+  readonly workspace: Workspace;
   /** The run below the banner. */
   readonly displayed: DisplayedRun | null;
   readonly onSelectStep: (step: Step) => void;
@@ -41,8 +43,8 @@ function describeRun(run: GradingRun): { readonly condition: string; readonly in
   }
 }
 
-export function GradeBanner(props: Props): JSX.Element {
-  const { grading } = props;
+export function GradeBanner(props: Props): JSX.Element | null {
+  const { grading, displayed } = props;
   if (grading.failure !== null) return <Failed {...props} failure={grading.failure} />;
   if (hasPassed(grading) && grading.isLinkCode) {
     return (
@@ -55,6 +57,7 @@ export function GradeBanner(props: Props): JSX.Element {
     );
   }
   if (hasPassed(grading)) return <Solved {...props} />;
+  if (displayed === null || describeFailure(displayed.response) !== null) return null;
   return (
     <p class="grade">
       <span>
@@ -71,11 +74,9 @@ export function GradeBanner(props: Props): JSX.Element {
 }
 
 function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Element {
-  const { failure, displayed, onShowFailure } = props;
-  const { options, seed } = failure.run;
+  const { failure, workspace, onShowFailure } = props;
   const { condition, introduction } = describeRun(failure.run);
-  const isDisplayed = displayed?.workspace.options === options && displayed.workspace.seed === seed;
-  if (isDisplayed) {
+  if (isSameWorkspace(failure.workspace, workspace)) {
     return (
       <p class="grade">
         <span>
@@ -109,7 +110,7 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
             <CheckMark /> Solved.
           </b>{" "}
           This node passes the official test.
-          {doesDisplayedRunFail && " The run below has stricter conditions."}
+          {doesDisplayedRunFail && " The run below does not affect that."}
           {warning !== null && (
             <span class="cause">
               Warning: {warning.headline} {warning.because}

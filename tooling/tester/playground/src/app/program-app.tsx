@@ -2,35 +2,36 @@
 import { shellQuote } from "@gossip-glomers/engine";
 import { listUnmeasuredLimits } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
-import { useEffect, useMemo, useState } from "preact/hooks";
-import { findStep, getOfficialOptions, getStep, type Step } from "../lessons/steps.ts";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { describeFailure } from "../lessons/grading.ts";
+import { FIRST_STEP, findStep, getOfficialOptions, getStep, type Step } from "../lessons/steps.ts";
 import {
   FIRST_PROGRAM_VERSION,
   type Program,
   programRunner,
   watchProgram,
 } from "../runner/program-runner.ts";
-import { WorkerRunner } from "../runner/worker-runner.ts";
+import { LiveRun } from "../state/live-run.ts";
 import { getNumberOption, getPartition, withOption, withPartition } from "../workspace/options.ts";
 import { loadProgramSettings, saveProgramSettings } from "../workspace/program-settings.ts";
-import { DEFAULT_SEED, type Workspace } from "../workspace/workspace.ts";
+import { DEFAULT_SEED, type RunSettings, type Workspace } from "../workspace/workspace.ts";
 import { ChallengeNav } from "./challenge-nav.tsx";
 import { Layout } from "./layout.tsx";
 import { Lesson } from "./lesson.tsx";
 import { OpenRun } from "./open-run.tsx";
 import { RunPanel } from "./run-panel.tsx";
+import { SettingsNotice } from "./settings-notice.tsx";
 import { UploadedRun } from "./uploaded-run.tsx";
-import { useRun } from "./use-run.ts";
 import { useUpload } from "./use-upload.ts";
 
 interface Props {
   readonly program: Program;
-  readonly initialStep: Step;
   /** Here, the worker only checks uploaded runs. */
   readonly createWorker: () => Worker;
 }
 
-export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.Element {
+export function ProgramApp({ program, createWorker }: Props): JSX.Element {
+  const initialStep = findStep(location.hash.slice(1)) ?? findStep(program.challengeId ?? "") ?? FIRST_STEP;
   const isRealTime = program.kind === "bin";
   const [workspace, setWorkspace] = useState(() =>
     createProgramWorkspace(initialStep, FIRST_PROGRAM_VERSION, isRealTime),
@@ -38,7 +39,9 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
   const step = getStep(workspace.step);
   const update = (change: Partial<Workspace>): void => setWorkspace((current) => ({ ...current, ...change }));
   useEffect(() => watchProgram((version) => update({ code: version })), []);
-  const runState = useRun(programRunner, workspace, null);
+  const [, setRenderCount] = useState(0);
+  const [liveRun] = useState(() => new LiveRun(programRunner, () => setRenderCount((count) => count + 1)));
+  useLayoutEffect(() => liveRun.follow(workspace), [workspace]);
 
   // Do not save the official test's settings, because it is too long to repeat on every reload.
   const officialOptions = getOfficialOptions(step);
@@ -54,7 +57,6 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
     );
 
   const { upload, openUpload, closeUpload } = useUpload();
-  const uploadRunner = useMemo(() => new WorkerRunner(createWorker), [createWorker]);
 
   const showStep = (target: Step): void => {
     closeUpload();
@@ -74,9 +76,26 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
     return () => removeEventListener("popstate", onPopState);
   }, []);
 
-  const { displayed } = runState;
+  const displayed = liveRun.findResult(workspace);
   const finished = displayed?.response.kind === "finished" ? displayed.response : null;
-  const measuredLimits = displayed?.workspace.step === step.id ? finished?.limits : undefined;
+  const hasFailed = displayed !== null && describeFailure(displayed.response) !== null;
+  const notice = (
+    <>
+      {hasFailed && step === FIRST_STEP && program.challengeId === null && (
+        <p class="notice">
+          This is the test of {step.challenge}. If your program solves another challenge, select it at the
+          top.
+        </p>
+      )}
+      {!isOfficialTest && (
+        <SettingsNotice
+          settings={workspace}
+          defaults={getDefaults(step, isRealTime)}
+          onChangeSettings={update}
+        />
+      )}
+    </>
+  );
   return (
     <>
       <header class="top-bar">
@@ -91,7 +110,7 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
           step={step}
           onSelectStep={goToStep}
           isSolved={() => false}
-          limits={measuredLimits ?? listUnmeasuredLimits(step.id)}
+          limits={finished?.limits ?? listUnmeasuredLimits(step.id)}
           hasPartition={getPartition(workspace.options) !== null}
           isExternalProgram
         />
@@ -102,11 +121,13 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
           isOfficialTest={isOfficialTest}
           onToggleOfficialTest={toggleOfficialTest}
         />
-        {upload !== null && <UploadedRun upload={upload} runner={uploadRunner} onClose={closeUpload} />}
+        {upload !== null && <UploadedRun upload={upload} createWorker={createWorker} onClose={closeUpload} />}
         {upload === null && (
           <RunPanel
             workspace={workspace}
-            runState={runState}
+            displayed={displayed}
+            onRun={() => liveRun.runNow()}
+            notice={notice}
             onChangeSettings={update}
             isRealTime={isRealTime}
           />
@@ -155,12 +176,12 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
 }
 
 function createProgramWorkspace(step: Step, version: string, isRealTime: boolean): Workspace {
-  const defaults = {
-    options: isRealTime ? shortenForRealTime(step.options) : step.options,
-    seed: DEFAULT_SEED,
-  };
-  const settings = loadProgramSettings(step.id) ?? defaults;
+  const settings = loadProgramSettings(step.id) ?? getDefaults(step, isRealTime);
   return { step: step.id, code: version, ...settings };
+}
+
+function getDefaults(step: Step, isRealTime: boolean): RunSettings {
+  return { options: isRealTime ? shortenForRealTime(step.options) : step.options, seed: DEFAULT_SEED };
 }
 
 const MIN_REAL_TIME_RATE = 20;

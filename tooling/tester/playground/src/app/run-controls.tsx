@@ -1,30 +1,34 @@
 /** The network diagram, the timeline and the settings. They stay in view while the explanation scrolls. */
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { getDurationSeconds, getPartition, listNodes, withPartition } from "../workspace/options.ts";
+import type { DisplayedRun } from "../state/displayed-run.ts";
+import {
+  getDurationSeconds,
+  getPartition,
+  hasPartitions,
+  listNodes,
+  withPartition,
+} from "../workspace/options.ts";
 import { listCrossingLinks, type Partition } from "../workspace/partition.ts";
 import type { RunSettings, Workspace } from "../workspace/workspace.ts";
-import type { DisplayedRun } from "./displayed-run.ts";
 import { NetworkDiagram } from "./network-diagram.tsx";
 import { SettingsForm } from "./settings-form.tsx";
 import { Timeline } from "./timeline.tsx";
 import { measureTraffic } from "./traffic.ts";
-import type { RunState } from "./use-run.ts";
 
 export interface RunControlsProps {
   readonly workspace: Workspace;
-  readonly runState: RunState;
-  /** The run whose traffic is drawn. */
+  /** The run of this workspace. Null while it is running. */
   readonly displayed: DisplayedRun | null;
+  readonly onRun: () => void;
   readonly onChangeSettings: (settings: Partial<RunSettings>) => void;
   /** Whether the nodes are processes, which run in real time. */
   readonly isRealTime?: boolean;
 }
 
 export function RunControls(props: RunControlsProps): JSX.Element {
-  const { workspace, runState, displayed, onChangeSettings } = props;
+  const { workspace, displayed, onRun, onChangeSettings } = props;
   const { options } = workspace;
-  const { pendingError } = runState;
   const [areSettingsOpen, setSettingsOpen] = useState(false);
   const nodes = useMemo(() => listNodes(options), [options]);
   const partition = useMemo(() => getPartition(options), [options]);
@@ -37,7 +41,7 @@ export function RunControls(props: RunControlsProps): JSX.Element {
   const editPartition = (change: Partial<Partition>): void =>
     onChangeSettings({ options: withPartition(options, { ...partitionOrDefault, ...change }) });
   const togglePartition = (): void =>
-    onChangeSettings({ options: withPartition(options, partition === null ? partitionOrDefault : null) });
+    onChangeSettings({ options: withPartition(options, hasPartitions(options) ? null : partitionOrDefault) });
   return (
     <div class="run-controls">
       <NetworkDiagram
@@ -48,13 +52,13 @@ export function RunControls(props: RunControlsProps): JSX.Element {
       />
       <div class="run-controls-main">
         <div class="toolbar">
-          <button type="button" class="primary" title="Ctrl Enter" onClick={runState.runNow}>
+          <button type="button" class="primary" title="Ctrl Enter" onClick={onRun}>
             Run
           </button>
           <span class="run-status">{describeRunStatus(props)}</span>
           {canPartition && (
             <button type="button" class="secondary" onClick={togglePartition}>
-              {partition === null ? "Add partition" : "Remove partition"}
+              {hasPartitions(options) ? "Remove partition" : "Add partition"}
             </button>
           )}
           <button
@@ -70,18 +74,11 @@ export function RunControls(props: RunControlsProps): JSX.Element {
           durationSeconds={durationSeconds}
           histogram={traffic?.histogram ?? null}
           partition={partition}
+          runPartitions={displayed?.response.kind === "finished" ? displayed.response.data.partitions : []}
           onChange={canPartition ? editPartition : null}
         />
         {areSettingsOpen && <SettingsForm workspace={workspace} onChange={onChangeSettings} />}
       </div>
-      {pendingError !== null && (
-        <p class="pending-error">
-          <b class="bad">
-            Line {pendingError.line}: {pendingError.text}
-          </b>{" "}
-          Below is the result of your earlier code.
-        </p>
-      )}
     </div>
   );
 }
@@ -92,9 +89,9 @@ function createDefaultPartition(nodes: readonly string[], durationSeconds: numbe
   return { from: durationSeconds / 5, to: (durationSeconds * 3) / 5, links };
 }
 
-function describeRunStatus({ workspace, runState, displayed, isRealTime }: RunControlsProps): string {
-  if (runState.isRunning) return "Running";
-  if (displayed === null || displayed.run === null) return "";
+function describeRunStatus({ workspace, displayed, isRealTime }: RunControlsProps): string {
+  if (displayed === null) return "Running";
+  if (displayed.run === null) return "";
   const duration = `${getDurationSeconds(workspace.options)}\u00a0s`;
   if (isRealTime === true) return `${duration} in real time`;
   const { elapsedMs } = displayed;

@@ -23,9 +23,9 @@ export function SettingsForm({ workspace, onChange }: Props): JSX.Element {
       <div class="fields">
         {SETTINGS.map((setting) => (
           <Field
-            key={`${workspace.step} ${setting.label}`}
+            key={setting.label}
             setting={setting}
-            value={getSetting(workspace, setting)}
+            workspace={workspace}
             onChange={(value) => onChange(withSetting(workspace, setting, value))}
           />
         ))}
@@ -42,19 +42,21 @@ export function SettingsForm({ workspace, onChange }: Props): JSX.Element {
 
 interface FieldProps {
   readonly setting: Setting;
-  readonly value: number;
+  readonly workspace: Workspace;
   readonly onChange: (value: number) => void;
 }
 
-function Field({ setting, value, onChange }: FieldProps): JSX.Element {
+function Field({ setting, workspace, onChange }: FieldProps): JSX.Element {
+  const value = getSetting(workspace, setting);
   const id = useId();
   // The text has its own state, because the page may render while the user is typing.
-  const [text, setText] = useState(String(value));
+  const [text, setText] = useState(String(value ?? ""));
   const [isRejected, setRejected] = useState(false);
+  // Reset after any change of the settings, because "Use the defaults" may leave this value as it is.
   useLayoutEffect(() => {
-    setText(String(value));
+    setText(String(value ?? ""));
     setRejected(false);
-  }, [value]);
+  }, [workspace.step, workspace.options, workspace.seed]);
 
   const submit = (submitted: string): void => {
     const parsed = parseSetting(submitted, setting);
@@ -72,6 +74,7 @@ function Field({ setting, value, onChange }: FieldProps): JSX.Element {
           inputMode="numeric"
           autocomplete="off"
           value={text}
+          placeholder={value === null ? "default" : undefined}
           aria-invalid={isRejected}
           aria-describedby={`${id}-range`}
           onInput={({ currentTarget }) => setText(currentTarget.value)}
@@ -81,7 +84,8 @@ function Field({ setting, value, onChange }: FieldProps): JSX.Element {
       </div>
       {isRejected && (
         <p class="bad" role="alert">
-          {setting.label} must be a whole number from {formatRange(setting)}. The run still uses {value}.
+          {setting.label} must be a whole number from {formatRange(setting)}. The run still uses{" "}
+          {value ?? "the default"}.
         </p>
       )}
     </>

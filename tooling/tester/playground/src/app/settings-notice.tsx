@@ -1,33 +1,32 @@
 /** Says when the run does not use the step's default settings, and offers a way back. */
 import type { JSX } from "preact";
-import { getStep } from "../lessons/steps.ts";
 import { formatRange, listExcessiveSettings } from "../workspace/settings.ts";
-import { createWorkspace, isSameSettings, type RunSettings, type Workspace } from "../workspace/workspace.ts";
+import { isSameSettings, type RunSettings } from "../workspace/workspace.ts";
 
 interface Props {
-  readonly workspace: Workspace;
-  /** Whether the run was stopped without a line of code to blame. */
-  readonly isRunStopped: boolean;
-  readonly isPreview: boolean;
-  readonly onEndPreview: () => void;
+  readonly settings: RunSettings;
+  readonly defaults: RunSettings;
+  /** Whether the simulation was stopped without a line of code to blame. */
+  readonly isRunStopped?: boolean;
   readonly onChangeSettings: (settings: RunSettings) => void;
 }
 
+export function PreviewNotice({ onEndPreview }: { readonly onEndPreview: () => void }): JSX.Element {
+  return (
+    <p class="notice">
+      <span>This run uses a test’s settings. Yours are unchanged.</span>
+      <button type="button" class="link" onClick={onEndPreview}>
+        Back to my run
+      </button>
+    </p>
+  );
+}
+
 export function SettingsNotice(props: Props): JSX.Element | null {
-  const { workspace, isRunStopped, isPreview, onEndPreview, onChangeSettings } = props;
-  if (isPreview) {
-    return (
-      <p class="notice">
-        <span>This run uses a test’s settings. Yours are unchanged.</span>
-        <button type="button" class="link" onClick={onEndPreview}>
-          Back to my run
-        </button>
-      </p>
-    );
-  }
-  const { options, seed } = createWorkspace(getStep(workspace.step));
-  if (isSameSettings(workspace, { options, seed })) return null;
-  const warning = findWarning(workspace, isRunStopped);
+  const { settings, isRunStopped = false, onChangeSettings } = props;
+  const { options, seed } = props.defaults;
+  if (isSameSettings(settings, { options, seed })) return null;
+  const warning = findWarning(settings, isRunStopped);
   return (
     <p class={warning === null ? "notice" : "notice problem"}>
       <span>{warning ?? "This run does not use the step’s default settings."}</span>

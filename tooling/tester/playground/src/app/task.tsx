@@ -59,7 +59,7 @@ export function Task(props: Props): JSX.Element {
 
 function Limits({ limits, hasPartition }: Pick<TaskProps, "limits" | "hasPartition">): JSX.Element {
   const hasOfficialLimits = limits.some(({ metric }) => metric !== null);
-  const showsLatency = limits.some(({ metric, value }) => metric === "median latency" && value !== null);
+  const showsLatency = limits.some(({ metric }) => metric === "median latency");
   return (
     <>
       <ul class="limits">

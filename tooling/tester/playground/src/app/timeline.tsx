@@ -10,6 +10,8 @@ interface Props {
   readonly durationSeconds: number;
   readonly histogram: Histogram | null;
   readonly partition: Interval | null;
+  /** All partitions that the run had, such as the random ones of an official test, in nanoseconds. */
+  readonly runPartitions: readonly Interval[];
   /** Null if the cluster has a single node, and so cannot be partitioned. */
   readonly onChange: ((partition: Interval) => void) | null;
 }
@@ -57,7 +59,7 @@ export function Timeline(props: Props): JSX.Element {
 }
 
 function TimelineSvg(props: Props & { readonly width: number }): JSX.Element {
-  const { durationSeconds, histogram, partition, onChange, width } = props;
+  const { durationSeconds, histogram, partition, runPartitions, onChange, width } = props;
   const svg = useRef<SVGSVGElement>(null);
   const hatchingId = useId();
   const [drag, setDrag] = useState<Drag | null>(null);
@@ -78,6 +80,16 @@ function TimelineSvg(props: Props & { readonly width: number }): JSX.Element {
     const interval = drag === null ? null : continueDrag(drag, getPointerTime(event), durationSeconds);
     if (interval !== null) onChange?.(interval);
   };
+  const renderCut = ({ from, to }: Interval, className: string): JSX.Element => (
+    <rect
+      class={className}
+      fill={`url(#${hatchingId})`}
+      x={toX(from, scale)}
+      y={PLOT_TOP}
+      width={Math.max(toX(Math.min(to, durationSeconds), scale) - toX(from, scale), 0)}
+      height={PLOT_BOTTOM - PLOT_TOP}
+    />
+  );
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
     <svg
@@ -94,16 +106,8 @@ function TimelineSvg(props: Props & { readonly width: number }): JSX.Element {
     >
       <Hatching id={hatchingId} />
       <rect class="hit-area" width={width} height={PLOT_BOTTOM} />
-      {partition !== null && (
-        <rect
-          class="cut"
-          fill={`url(#${hatchingId})`}
-          x={toX(partition.from, scale)}
-          y={PLOT_TOP}
-          width={Math.max(toX(partition.to, scale) - toX(partition.from, scale), 0)}
-          height={PLOT_BOTTOM - PLOT_TOP}
-        />
-      )}
+      {runPartitions.map(({ from, to }) => renderCut({ from: from / 1e9, to: to / 1e9 }, "cut of-run"))}
+      {partition !== null && renderCut(partition, "cut")}
       {histogram !== null && <Bars histogram={histogram} scale={scale} />}
       <path class="axis" d={`M0 ${PLOT_BOTTOM + 0.5}H${width}`} />
       <AxisLabels scale={scale} />

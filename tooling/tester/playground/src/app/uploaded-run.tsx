@@ -4,21 +4,24 @@ import { createStoppedRun, type RunResponse } from "@gossip-glomers/report/play"
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { describeFailure } from "../lessons/grading.ts";
-import type { WorkerRunner } from "../runner/worker-runner.ts";
+import { WorkerRunner } from "../runner/worker-runner.ts";
+import { parseRun } from "../state/displayed-run.ts";
 import { listRuns, readStoredVerdict, type UploadedFiles } from "../upload/uploaded-files.ts";
-import { parseRun } from "./displayed-run.ts";
 import { Explanation } from "./explanation.tsx";
 
 interface Props {
   readonly upload: Promise<UploadedFiles>;
-  readonly runner: WorkerRunner;
+  readonly createWorker: () => Worker;
   readonly onClose: () => void;
 }
 
 const NO_FILES: UploadedFiles = new Map();
 const NO_RUN_FOUND = "No run found. Expected history.edn, history.txt, trace.jsonl or another history file.";
 
-export function UploadedRun({ upload, runner, onClose }: Props): JSX.Element {
+/** Uploads have a worker of their own, so that they and the node's runs never cancel each other. */
+let uploadRunner: WorkerRunner | undefined;
+
+export function UploadedRun({ upload, createWorker, onClose }: Props): JSX.Element {
   const [files, setFiles] = useState(NO_FILES);
   const [selectedPath, setSelectedPath] = useState<string | null>(null);
   const [workload, setWorkload] = useState<string | null>(null);
@@ -46,9 +49,12 @@ export function UploadedRun({ upload, runner, onClose }: Props): JSX.Element {
   useEffect(() => {
     if (path === null) return;
     setResponse(null);
+    uploadRunner ??= new WorkerRunner(createWorker);
+    const runner = uploadRunner;
     void runner.run({ kind: "check", files, path, workload }).then((checked) => {
       if (checked !== null) setResponse(checked);
     });
+    return () => runner.cancel();
   }, [files, path, workload]);
 
   const run = useMemo(() => response && parseRun(response), [response]);

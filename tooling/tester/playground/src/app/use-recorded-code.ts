@@ -2,9 +2,8 @@
 import type { RunCode } from "@gossip-glomers/trace";
 import { useEffect, useState } from "preact/hooks";
 import { documentParsed, readEmbedded } from "../embedded.ts";
+import type { DisplayedRun } from "../state/displayed-run.ts";
 import type { ReplayEnvelope } from "../worker/messages.ts";
-import type { DisplayedRun } from "./displayed-run.ts";
-import type { RunState } from "./use-run.ts";
 
 /** Dragging a partition makes many runs per second. Only the last is worth replaying. */
 const REPLAY_DELAY_MS = 300;
@@ -19,14 +18,11 @@ interface Recording {
 }
 
 /** Returns null unless the displayed run failed. The code is empty until a replay has succeeded. */
-export function useRecordedCode(
-  createWorker: () => Worker,
-  { displayed, isRunning }: RunState,
-): RunCode | null {
+export function useRecordedCode(createWorker: () => Worker, displayed: DisplayedRun | null): RunCode | null {
   const [recording, setRecording] = useState<Recording | null>(null);
 
   useEffect(() => {
-    if (isRunning || displayed === null || recording?.run === displayed) return;
+    if (displayed === null || recording?.run === displayed) return;
     const { workspace, response } = displayed;
     if (response.kind === "stopped" || response.data.valid === true) return;
     const [finding] = response.data.findings;
@@ -54,7 +50,7 @@ export function useRecordedCode(
     };
     let timer = window.setTimeout(start, REPLAY_DELAY_MS);
     return stop;
-  }, [displayed, isRunning]);
+  }, [displayed]);
 
   if (displayed?.response.kind !== "finished" || displayed.response.data.valid === true) return null;
   return recording?.run === displayed ? (recording.code ?? NO_CODE) : NO_CODE;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { assertFinished, editStarter, runStep } from "../../test/run-in-node.ts";
-import { parseRun } from "./displayed-run.ts";
+import { parseRun } from "../state/displayed-run.ts";
 import { extractSeries, separateLabels } from "./value-series.ts";
 
 test.each(["4", "6c"])(

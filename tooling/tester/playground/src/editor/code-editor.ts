@@ -43,7 +43,7 @@ import { complete } from "./completion.ts";
 
 export interface EditorMarks {
   readonly note: LineNote | null;
-  /** Whether the note is about an earlier version of the code. */
+  /** Whether the note is about an earlier run. It is then invisible, and only keeps its space. */
   readonly isStale: boolean;
   /** When the user hovers over a message in the explanation, this is the line that sent it. */
   readonly highlightedLine: number | null;

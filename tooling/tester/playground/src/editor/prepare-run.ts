@@ -10,7 +10,8 @@ import { type CompileResult, compile } from "./compile.ts";
 let cache: { readonly source: string; readonly result: CompileResult } | null = null;
 
 /** Compiles a workspace into a request for the worker. A syntax error gives a stopped run instead. */
-export function prepareRun({ step, code, options, seed }: Workspace): SimulateRequest | StoppedRun {
+export function prepareRun(workspace: Workspace): SimulateRequest | StoppedRun {
+  const { step, code, options, seed } = workspace;
   if (cache?.source !== code) cache = { source: code, result: compile(code) };
   const { result } = cache;
   if (!result.ok) {
@@ -26,13 +27,13 @@ export function prepareRun({ step, code, options, seed }: Workspace): SimulateRe
     options,
     seed,
     challengeId: step,
-    baselineCode: compileBaseline(step, code),
+    baselineCode: compileBaseline(workspace),
     isGrading: false,
   };
 }
 
-function compileBaseline(stepId: string, code: string): string | null {
-  const source = findBaselineSource(stepId, code);
+function compileBaseline(workspace: Workspace): string | null {
+  const source = findBaselineSource(workspace);
   if (source === null) return null;
   const result = compile(source);
   return result.ok ? result.code : null;

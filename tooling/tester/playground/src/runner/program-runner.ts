@@ -11,13 +11,15 @@ export interface Program {
   /** The value of `--bin`, which runs in real time, or of `--module`, which runs in virtual time. */
   readonly name: string;
   readonly kind: "bin" | "module";
+  /** The challenge that the command named or guessed, if any. */
+  readonly challengeId: string | null;
 }
 
-/**
- * The first version that the server reports. The page starts with this version, so that the first report does
- * not trigger a second run.
- */
+/** The page starts with this version, so that the server's first event does not trigger a second run. */
 export const FIRST_PROGRAM_VERSION = "1";
+
+/** Aborting the request makes the server cancel its run. */
+let latestRequest = new AbortController();
 
 export const programRunner: Runner = {
   async prepare({ step, code, options, seed }) {
@@ -33,11 +35,15 @@ export const programRunner: Runner = {
     };
   },
   async run(request) {
+    latestRequest.abort();
+    latestRequest = new AbortController();
+    const { signal } = latestRequest;
     try {
       const httpResponse = await fetch("/run", {
         method: "POST",
         headers: { "Content-Type": "application/json" },
         body: JSON.stringify(request),
+        signal,
       });
       if (!httpResponse.ok) {
         const because = `It returned HTTP status ${httpResponse.status}.`;
@@ -46,18 +52,23 @@ export const programRunner: Runner = {
       const response: RunResponse | null = await httpResponse.json();
       return response;
     } catch {
+      if (signal.aborted) return null;
       // The connection was refused, or broke off during the response.
       return createStoppedRun("glomers play is no longer running.", "Start it again in your terminal.");
     }
   },
-  // The server cancels a run when the next one begins.
-  cancel() {},
+  cancel: () => latestRequest.abort(),
 };
 
 /** Calls `onVersion` whenever the program changes. Returns a function that unsubscribes. */
 export function watchProgram(onVersion: (version: string) => void): () => void {
   const events = new EventSource("/changes");
-  events.onmessage = ({ data }) => onVersion(String(data));
+  // Count the events here, because the server's numbers start again after a reconnection.
+  let eventCount = 0;
+  events.onmessage = () => {
+    eventCount += 1;
+    onVersion(String(eventCount));
+  };
   // This triggers a run, which reports that the server is gone. The browser reconnects when it is back.
   events.onerror = () => onVersion("none");
   return () => events.close();

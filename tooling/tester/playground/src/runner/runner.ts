@@ -11,9 +11,6 @@ export interface Runner {
   prepare(workspace: Workspace): Promise<SimulateRequest | StoppedRun>;
   /** Resolves to null if the request was cancelled, or replaced by a newer one. */
   run(request: SimulateRequest, onProgress?: ProgressListener): Promise<RunResponse | null>;
-  /**
-   * Cancels the running and queued requests. On the server, cancellation takes effect only when the next run
-   * begins.
-   */
+  /** Cancels the running and queued requests. */
   cancel(): void;
 }

@@ -4,7 +4,7 @@
  */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { FakeStorage } from "../../test/fake-storage.ts";
+import { createTabStorage, FakeStorage } from "../../test/fake-storage.ts";
 import { getSolution, getStarterCode } from "../lessons/sources.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
 import type { SavedWork } from "./saved-work.ts";
@@ -39,7 +39,8 @@ interface Promised {
 
 function openTab(storage: FakeStorage, step: Step): Tab {
   const saved = storage.openTab();
-  return { saved, session: new Session(saved, { workspace: saved.loadWorkspace(step), link: null }) };
+  const loaded = { workspace: saved.loadWorkspace(step), link: null, hash: `#${step.id}` };
+  return { saved, session: new Session(saved, createTabStorage(), loaded) };
 }
 
 const actions = fc.array(
@@ -85,6 +86,7 @@ test("the last version that the user typed before each replacement can be restor
             session.open({
               workspace: { ...createWorkspace(chosenStep), code: "// theirs" },
               link: "opened",
+              hash: "#a link",
             });
             promiseCode();
             break;

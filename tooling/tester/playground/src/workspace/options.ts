@@ -71,11 +71,20 @@ export function withPartition(options: string, partition: Partition | null): str
   return argv.with(shown.index, script).map(shellQuote).join(" ");
 }
 
-/** Removes all partitions. The controls show only the first, but an extra test may have several in a row. */
+/** Whether the run has any partition, including those that the controls cannot edit. */
+export function hasPartitions(options: string): boolean {
+  return splitShellWords(options).some((word, index, argv) => isPartitionOption(argv[index - 1], word));
+}
+
+function isPartitionOption(flag: string | undefined, value: string): boolean {
+  return (flag === "--at" && /\scut\s/.test(value)) || (flag === "--nemesis" && value === "partition");
+}
+
+/** Removes all partitions. The controls edit only one, but a test may have several, or random ones. */
 function withoutPartitions(options: string): string {
   const kept: string[] = [];
   for (const word of splitShellWords(options)) {
-    if (kept.at(-1) === "--at" && /\scut\s/.test(word)) kept.pop();
+    if (isPartitionOption(kept.at(-1), word)) kept.pop();
     else kept.push(word);
   }
   return kept.map(shellQuote).join(" ");

@@ -4,20 +4,13 @@
  * They are deliberately not in the URL: a link from another site could then choose the options with which the
  * server runs the program.
  */
+import { tabStorage } from "./storage.ts";
 import { parseSettings, type RunSettings } from "./workspace.ts";
 
 export function loadProgramSettings(stepId: string): RunSettings | null {
-  try {
-    return parseSettings(sessionStorage.getItem(`glomers program ${stepId}`));
-  } catch {
-    return null;
-  }
+  return parseSettings(tabStorage.get(`glomers program ${stepId}`));
 }
 
 export function saveProgramSettings(stepId: string, { options, seed }: RunSettings): void {
-  try {
-    sessionStorage.setItem(`glomers program ${stepId}`, JSON.stringify({ options, seed }));
-  } catch {
-    // A private window may deny storage. A reload then resets the settings.
-  }
+  tabStorage.set(`glomers program ${stepId}`, JSON.stringify({ options, seed }));
 }

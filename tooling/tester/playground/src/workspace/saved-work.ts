@@ -40,7 +40,8 @@ export interface Version {
 
 const LAST_STEP_KEY = "glomers step";
 const VERSION_PREFIX = "glomers version ";
-const OLD_SLOTS = ["code", "earlier", "solved"] as const;
+/** The keys that hold code which may be in no version. Further typing changes the version that passed. */
+const CODE_SLOTS = ["passed", "code", "earlier", "solved"] as const;
 
 export class SavedWork {
   readonly #storage: BufferedStorage;
@@ -96,6 +97,9 @@ export class SavedWork {
   }
 
   savePassedCode(step: Step, code: string): void {
+    // A look at our solution must not cost the user their own passing code.
+    const previous = this.findVersion(step, this.#get("passed", step) ?? code);
+    if (previous !== null && isOurCode(step, code)) this.saveVersion(step, getCopyId(previous), previous);
     this.#storage.set(`glomers passed ${step.id}`, code);
   }
 
@@ -112,7 +116,7 @@ export class SavedWork {
       const version = parseVersion(this.#storage.get(key));
       if (version !== null) versions.push(version);
     }
-    for (const slot of OLD_SLOTS) {
+    for (const slot of CODE_SLOTS) {
       const code = this.#get(slot, step);
       if (code !== null) versions.push({ code, origin: "own", editedAt: null });
     }

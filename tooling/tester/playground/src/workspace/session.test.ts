@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FakeStorage } from "../../test/fake-storage.ts";
+import { createTabStorage, FakeStorage } from "../../test/fake-storage.ts";
 import { getSolution, getStarterCode } from "../lessons/sources.ts";
 import { getStep } from "../lessons/steps.ts";
 import { loadWorkspace } from "./load-workspace.ts";
@@ -12,15 +12,15 @@ import { createWorkspace } from "./workspace.ts";
 const step = getStep("3c");
 const defaults = createWorkspace(step);
 
-async function open(saved: SavedWork, hash = "#3c"): Promise<Session> {
-  return new Session(saved, await loadWorkspace(hash, saved));
+async function open(saved: SavedWork, hash = "#3c", tabStorage = createTabStorage()): Promise<Session> {
+  return new Session(saved, tabStorage, await loadWorkspace(hash, saved));
 }
 
 function listCode(saved: SavedWork): readonly string[] {
   return saved.listVersions(step).map(({ code }) => code);
 }
 
-// Browsers hold work under the keys in the next two tests. Never change them here.
+// Browsers hold work under the keys in the next three tests. Never change them here.
 test("work that release 0.5.0 saved opens, and survives new work", async () => {
   const saved = new FakeStorage({
     "glomers step": "3c",
@@ -58,6 +58,26 @@ test("work that was saved as versions opens, even beside a malformed entry", asy
   ]);
 });
 
+test("the state that a tab saved opens at its own URL, and nowhere else", async () => {
+  const state = '{"hash":"#3c","code":"// this tab","options":"-w broadcast","seed":9}';
+  const saved = new FakeStorage({ "glomers editor 3c": "// another tab" }).openTab();
+  const { workspace } = await open(saved, "#3c", createTabStorage({ "glomers tab": state }));
+  expect(workspace).toEqual({ step: "3c", code: "// this tab", options: "-w broadcast", seed: 9 });
+  const elsewhere = await open(saved, "#1", createTabStorage({ "glomers tab": state }));
+  expect(elsewhere.workspace).toEqual(createWorkspace(getStep("1")));
+});
+
+test("the code that passed can be restored after typing over it, and after our solution passed", async () => {
+  const saved = new FakeStorage().openTab();
+  const session = await open(saved);
+  session.editCode("// passes");
+  saved.savePassedCode(step, "// passes");
+  session.editCode("// typed over");
+  expect(listCode(saved)).toEqual(["// typed over", "// passes"]);
+  saved.savePassedCode(step, getSolution(step));
+  expect(listCode(saved)).toEqual(["// typed over", "// passes"]);
+});
+
 test("consecutive edits make one version, and our own code makes none", async () => {
   const saved = new FakeStorage().openTab();
   const session = await open(saved);
@@ -75,8 +95,10 @@ test("a version records what it started from, also after a reload or an undo", a
   session.editCode("// mine, after an undo");
   session.replaceCode(getSolution(step));
   session.editCode("// solution");
-  (await open(saved, await encodeLink({ ...defaults, code: "// theirs" }))).editCode("// link");
-  (await open(saved)).editCode("// link, after a reload");
+  const link = await encodeLink({ ...defaults, code: "// theirs" });
+  const tabStorage = createTabStorage();
+  (await open(saved, link, tabStorage)).editCode("// link");
+  (await open(saved, link, tabStorage)).editCode("// link, after a reload");
   expect(Object.fromEntries(saved.listVersions(step).map(({ code, origin }) => [code, origin]))).toEqual({
     "// mine": "own",
     "// mine, after an undo": "own",
@@ -122,7 +144,9 @@ test("a link's code is someone else's until it is edited, unless the user wrote 
   session.editCode("// mine");
   expect([session.link, session.isLinkCode]).toEqual(["opened", false]);
   const reopened = await open(saved, await encodeLink(session.workspace));
-  expect([reopened.link, reopened.isLinkCode]).toEqual([null, false]);
+  expect(reopened.isLinkCode).toBe(false);
+  session.editCode(getSolution(step));
+  expect(session.isLinkCode).toBe(true);
 });
 
 test("settings survive a reload, and neither a preview nor a link changes them", async () => {

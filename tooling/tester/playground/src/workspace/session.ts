@@ -4,10 +4,14 @@
  * The first edit after the code was opened or replaced starts a new version, and later edits update that version.
  * So the starter code, the solution, a link and another tab never overwrite anything that the user typed.
  *
- * Only the user changes their settings. A test that failed grading is shown as a *preview*, whose settings
- * temporarily override theirs. A link's settings are not saved.
+ * A link is a workspace of its own. Edits to it are saved as a version, but it never changes the code or the
+ * settings with which the step opens. A test that failed grading is shown as a *preview*, whose settings
+ * temporarily override those of the workspace.
+ *
+ * The tab's own storage holds its workspace under `glomers tab`, so that a reload shows the same again.
  */
-import { isSolution } from "../lessons/sources.ts";
+import { findOwnBaseline } from "../lessons/baseline.ts";
+import { getStarterCode, isSolution } from "../lessons/sources.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
 import type { LinkStatus, LoadedWorkspace } from "./load-workspace.ts";
 import {
@@ -18,34 +22,64 @@ import {
   type SavedWork,
   type Version,
 } from "./saved-work.ts";
-import type { RunSettings, Workspace } from "./workspace.ts";
+import type { BufferedStorage } from "./storage.ts";
+import {
+  isSameWorkspace,
+  parseSettings,
+  type RunSettings,
+  type Submission,
+  type Workspace,
+} from "./workspace.ts";
+
+/** Where the workspace came from. A link to code that the user already has contains no `foreignCode`. */
+type Source =
+  | { readonly link: "opened"; readonly hash: string; readonly foreignCode: string | null }
+  | { readonly link: Exclude<LinkStatus, "opened"> | null };
 
 interface Preview {
-  readonly userSettings: RunSettings;
+  readonly settings: Omit<Workspace, "step" | "code">;
   readonly endsOnEdit: boolean;
 }
 
+const TAB_KEY = "glomers tab";
+
 export class Session {
   readonly #saved: SavedWork;
+  readonly #tabStorage: BufferedStorage;
   #workspace: Workspace;
-  #codeRevision = 0;
+  #source: Source = { link: null };
   #preview: Preview | null = null;
-  #link: LinkStatus | null = null;
-  /** Someone else's code, as it arrived in the link. */
-  #linkCode: string | null = null;
+  #codeRevision = 0;
   /** The editor's code, if the user typed it. */
   #version: Version | null = null;
   /** The id under which edits are saved. Null until the first edit. */
   #versionId: string | null = null;
 
-  constructor(saved: SavedWork, initial: LoadedWorkspace) {
+  constructor(saved: SavedWork, tabStorage: BufferedStorage, initial: LoadedWorkspace) {
     this.#saved = saved;
+    this.#tabStorage = tabStorage;
     this.#workspace = initial.workspace;
-    this.open(initial);
+    const resumed = parseTabState(tabStorage.get(TAB_KEY), initial.hash);
+    // A tab that only showed the starter code opens the work of other tabs instead.
+    const isBlank = initial.link === null && resumed?.code === getStarterCode(this.#step);
+    this.open(initial, isBlank ? null : resumed);
   }
 
   get workspace(): Workspace {
-    return this.#workspace;
+    const workspace = this.link === "opened" ? this.#workspace : this.#withOwnBaseline(this.#workspace);
+    return { ...workspace, ...this.#preview?.settings };
+  }
+
+  /** Code that can solve the step must beat the user's own baseline, even if it began as a link. */
+  get submission(): Submission {
+    const { isLinkCode } = this;
+    const { step, code, baseline } = isLinkCode ? this.#workspace : this.#withOwnBaseline(this.#workspace);
+    return { step, code, baseline, isLinkCode };
+  }
+
+  /** The URL fragment under which a reload finds this workspace. */
+  get hash(): string {
+    return this.#source.link === "opened" ? this.#source.hash : `#${this.#workspace.step}`;
   }
 
   /** Increases whenever the code is replaced by anything other than typing. */
@@ -57,78 +91,101 @@ export class Session {
     return this.#preview !== null;
   }
 
-  /** The link that the page should mention. A link to the user's own code needs no mention. */
   get link(): LinkStatus | null {
-    return this.#link;
+    return this.#source.link;
   }
 
   /** Whether the editor shows someone else's code, unchanged. */
   get isLinkCode(): boolean {
-    return this.#workspace.code === this.#linkCode;
+    return this.#source.link === "opened" && this.#workspace.code === this.#source.foreignCode;
   }
 
   get #step(): Step {
     return getStep(this.#workspace.step);
   }
 
-  open({ workspace, link }: LoadedWorkspace): void {
+  /** @param resumed what the tab showed at this URL before a reload */
+  open({ workspace, link, hash }: LoadedWorkspace, resumed: TabState | null = null): void {
     this.#keepVersion();
-    this.#workspace = workspace;
+    this.#workspace = { ...workspace, ...resumed };
     this.#preview = null;
     this.#saved.saveLastStep(this.#step);
 
+    const own = this.#withOwnBaseline(this.#saved.loadWorkspace(this.#step));
     const { code } = workspace;
-    const isKnown =
-      code === this.#saved.loadWorkspace(this.#step).code ||
-      this.#saved.findVersion(this.#step, code) !== null;
-    const isShared = link === "opened" && !isKnown;
-    this.#link = link === "opened" && isKnown ? null : link;
-    this.#linkCode = isShared ? code : null;
+    if (link !== "opened") {
+      this.#source = { link };
+    } else if (resumed === null && isSameWorkspace(workspace, own)) {
+      // Share puts such a link in the URL.
+      this.#source = { link: null };
+    } else {
+      const isKnown = code === own.code || this.#saved.findVersion(this.#step, code) !== null;
+      this.#source = { link, hash, foreignCode: isKnown ? null : code };
+    }
     this.#startRevision();
+    this.#saveTabState();
   }
 
   openStep(step: Step): void {
-    this.open({ workspace: this.#saved.loadWorkspace(step), link: null });
+    this.open({ workspace: this.#saved.loadWorkspace(step), link: null, hash: `#${step.id}` });
   }
 
   editCode(code: string): void {
-    this.#version = { code, origin: this.#findOrigin(code), editedAt: Date.now() };
-    this.#versionId ??= createVersionId();
-    this.#saved.saveVersion(this.#step, this.#versionId, this.#version);
-    if (this.#link !== "opened") this.#link = null;
-    this.#setCode(code);
+    const origin = this.#findOrigin(code);
+    this.#workspace = { ...this.#workspace, code };
+    // An undo can return to the link's code, which must not become the user's.
+    if (!this.isLinkCode) {
+      this.#version = { code, origin, editedAt: Date.now() };
+      this.#versionId ??= createVersionId();
+      this.#saved.saveVersion(this.#step, this.#versionId, this.#version);
+    }
+    this.#saveCode();
   }
 
-  /** Shows the starter code, the solution or an earlier version. */
+  /** Shows the starter code, the solution or an earlier version, in the user's own workspace. */
   replaceCode(code: string): void {
+    if (this.link === "opened") this.openStep(this.#step);
     this.#keepVersion();
-    this.#link = null;
-    this.#linkCode = null;
-    this.#setCode(code);
+    this.#workspace = { ...this.#workspace, code };
+    this.#saveCode();
     this.#startRevision();
   }
 
   changeSettings(settings: Partial<RunSettings>): void {
+    if (this.#preview !== null) {
+      this.#preview = { ...this.#preview, settings: { ...this.#preview.settings, ...settings } };
+      return;
+    }
     this.#workspace = { ...this.#workspace, ...settings };
-    if (this.#preview === null && !this.isLinkCode) this.#saved.saveSettings(this.#step, this.#workspace);
+    if (this.link !== "opened") this.#saved.saveSettings(this.#step, this.#workspace);
+    this.#saveTabState();
   }
 
   /** @param endsOnEdit whether the run is unsuitable for repeating after every edit */
-  startPreview(settings: RunSettings, endsOnEdit: boolean): void {
-    const { options, seed } = this.#preview?.userSettings ?? this.#workspace;
-    this.#preview = { userSettings: { options, seed }, endsOnEdit };
-    this.#workspace = { ...this.#workspace, ...settings };
+  startPreview({ options, seed, baseline }: Preview["settings"], endsOnEdit: boolean): void {
+    this.#preview = { settings: { options, seed, baseline }, endsOnEdit };
   }
 
   endPreview(): void {
-    this.#workspace = { ...this.#workspace, ...this.#preview?.userSettings };
     this.#preview = null;
   }
 
-  #setCode(code: string): void {
+  #withOwnBaseline(workspace: Workspace): Workspace {
+    return { ...workspace, baseline: findOwnBaseline(workspace.step, this.#saved) };
+  }
+
+  #saveCode(): void {
     if (this.#preview?.endsOnEdit) this.endPreview();
-    this.#workspace = { ...this.#workspace, code };
-    this.#saved.saveEditorCode(this.#step, code);
+    if (this.link !== "opened") {
+      this.#source = { link: null };
+      this.#saved.saveEditorCode(this.#step, this.#workspace.code);
+    }
+    this.#saveTabState();
+  }
+
+  #saveTabState(): void {
+    const { code, options, seed } = this.#workspace;
+    this.#tabStorage.set(TAB_KEY, JSON.stringify({ hash: this.hash, code, options, seed }));
   }
 
   #startRevision(): void {
@@ -157,4 +214,14 @@ export class Session {
     if (isSolution(this.#step, this.#workspace.code)) return "solution";
     return this.#version?.origin ?? "own";
   }
+}
+
+type TabState = Pick<Workspace, "code" | "options" | "seed">;
+
+/** Returns null unless the state is well formed, and was saved at this URL. */
+function parseTabState(json: string | null, currentHash: string): TabState | null {
+  const settings = parseSettings(json);
+  if (json === null || settings === null) return null;
+  const { hash, code }: Record<string, unknown> = JSON.parse(json);
+  return hash === currentHash && typeof code === "string" ? { ...settings, code } : null;
 }

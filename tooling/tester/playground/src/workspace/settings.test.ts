@@ -2,8 +2,8 @@ import { planRuns } from "@gossip-glomers/challenges";
 import { parseTestArguments, shellQuote, splitShellWords } from "@gossip-glomers/engine";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { getPart, getStep, STEPS } from "../lessons/steps.ts";
-import { getOption } from "./options.ts";
+import { getOfficialOptions, getPart, getStep, STEPS } from "../lessons/steps.ts";
+import { getOption, hasPartitions, withPartition } from "./options.ts";
 import {
   getSetting,
   listExcessiveSettings,
@@ -75,6 +75,13 @@ test.each([
 ])("with %s at %d, the partition of 3c is %j", (label, value, partition) => {
   const { options } = withSetting(createWorkspace(getStep("3c")), findSetting(label), value);
   expect(getOption(options, "--at")).toBe(partition);
+});
+
+test("the controls know an official test's random partitions, and do not guess its latency", () => {
+  const options = getOfficialOptions(getStep("2"));
+  expect(hasPartitions(options)).toBe(true);
+  expect(withPartition(options, null)).not.toContain("partition");
+  expect(getSetting({ options, seed: 1 }, findSetting("Latency"))).toBeNull();
 });
 
 test("a higher latency lengthens the recovery, and changing it back restores the options", () => {

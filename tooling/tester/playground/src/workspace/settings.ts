@@ -1,6 +1,6 @@
 /** The numbers that the user can change under "Settings", their ranges, and their effect on the other options. */
 import { shellQuote, splitShellWords } from "@gossip-glomers/engine";
-import { getDurationSeconds, getNumberOption, listNodes, withOption } from "./options.ts";
+import { getDurationSeconds, getNumberOption, getOption, listNodes, withOption } from "./options.ts";
 import type { RunSettings } from "./workspace.ts";
 
 export interface Setting {
@@ -23,8 +23,10 @@ export const SETTINGS: readonly Setting[] = [
   { label: "Seed", flag: null, unit: "", min: 0, max: MAX_SEED },
 ];
 
-export function getSetting({ options, seed }: RunSettings, { flag }: Setting): number {
-  return flag === null ? seed : getNumberOption(options, flag, 0);
+/** Returns null if the options leave the setting to the engine, whose default may depend on the whole run. */
+export function getSetting({ options, seed }: RunSettings, { flag }: Setting): number | null {
+  if (flag === null) return seed;
+  return getOption(options, flag) === null ? null : getNumberOption(options, flag, 0);
 }
 
 /** Returns null unless the text is a whole number within the setting's range. */
@@ -39,7 +41,9 @@ export function formatRange({ min, max, unit }: Setting): string {
 
 /** Lists the options that exceed their maximum. Only a link can contain such options. */
 export function listExcessiveSettings(settings: RunSettings): readonly Setting[] {
-  return SETTINGS.filter((setting) => setting.flag !== null && getSetting(settings, setting) > setting.max);
+  return SETTINGS.filter(
+    (setting) => setting.flag !== null && (getSetting(settings, setting) ?? 0) > setting.max,
+  );
 }
 
 export function getNextSeed(seed: number): number {

@@ -17,6 +17,11 @@ test.each([
   ],
   ["#1=2.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA", { step: "1", code: "// code", options: "-w echo", seed: 7 }],
   ["#1=3.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA", { step: "1", code: "// code", options: "-w echo", seed: 7 }],
+  ["#1=4.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA", { step: "1", code: "// code", options: "-w echo", seed: 7 }],
+  [
+    "#5c=5.i1bS11dIzk9JVdJR0i1XyE5My05U0jHXAQmbJinFAgA",
+    { step: "5c", code: "// code", options: "-w kafka", seed: 7, baseline: "// 5b" },
+  ],
 ])("a released link still decodes: %s", async (link, workspace) =>
   expect(await decodeLink(link)).toEqual(workspace),
 );
@@ -26,6 +31,7 @@ test.each([
   [2, "-w echo --no-final-phase --start-date 2026-01-01"],
   [3, "-w echo --no-final-phase"],
   [4, "-w echo"],
+  [5, "-w echo"],
 ])("a link of version %d gets the defaults that its author had", async (version, options) => {
   const { workspace } = await loadWorkspace(`#1=${version}.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA`);
   expect(workspace.options).toBe(options);
@@ -38,10 +44,12 @@ test("an older link loses the flags that no longer exist", async () => {
 });
 
 test("any code survives a round trip through a link", async () => {
+  const baselines = fc.option(fc.string(), { nil: undefined });
   await fc.assert(
-    fc.property(fc.string({ unit: "grapheme" }), fc.nat(), async (code, seed) => {
-      const workspace = { step: "6c", code, options: "-w echo", seed };
-      expect(await loadWorkspace(await encodeLink(workspace))).toEqual({ workspace, link: "opened" });
+    fc.property(fc.string({ unit: "grapheme" }), fc.nat(), baselines, async (code, seed, baseline) => {
+      const workspace = { step: "6c", code, options: "-w echo", seed, baseline };
+      const hash = await encodeLink(workspace);
+      expect(await loadWorkspace(hash)).toEqual({ workspace, link: "opened", hash });
     }),
   );
 });

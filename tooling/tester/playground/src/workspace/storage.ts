@@ -1,4 +1,4 @@
-/** Wraps `localStorage`, which a browser may deny or fill up at any time. */
+/** Wraps `localStorage` or `sessionStorage`, which a browser may deny or fill up at any time. */
 
 export type BrowserStorage = Pick<Storage, "getItem" | "setItem" | "key" | "length">;
 
@@ -49,3 +49,6 @@ export class BufferedStorage {
     return [...this.#unsaved.keys()];
   }
 }
+
+/** Survives a reload, and is not shared with other tabs. */
+export const tabStorage: BufferedStorage = new BufferedStorage(() => sessionStorage);

@@ -9,6 +9,14 @@ export interface Workspace {
   /** Arguments of `glomers test`. */
   readonly options: string;
   readonly seed: number;
+  /** The author's solution of the step that this step must beat. Without one, our solution is the baseline. */
+  readonly baseline?: string | undefined;
+}
+
+/** The inputs of grading. The options and the seed are not among them, because each test has its own. */
+export interface Submission extends Pick<Workspace, "step" | "code" | "baseline"> {
+  /** Someone else's code is graded too, but does not solve the step. */
+  readonly isLinkCode: boolean;
 }
 
 export type RunSettings = Pick<Workspace, "options" | "seed">;
@@ -20,7 +28,7 @@ export function createWorkspace(step: Step): Workspace {
 }
 
 export function isSameWorkspace(a: Workspace, b: Workspace): boolean {
-  return a.step === b.step && a.code === b.code && isSameSettings(a, b);
+  return a.step === b.step && a.code === b.code && a.baseline === b.baseline && isSameSettings(a, b);
 }
 
 export function isSameSettings(a: RunSettings, b: RunSettings): boolean {

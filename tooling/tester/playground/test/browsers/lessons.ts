@@ -145,7 +145,7 @@ export function describeLessons(name: keyof typeof ENGINES): void {
     async function judge(stepId: string, code: string): Promise<string> {
       // Navigating to another fragment would not reload the page.
       await tab.goto(`${server.baseUrl}blank`);
-      await tab.evaluate("localStorage.clear()");
+      await tab.evaluate("localStorage.clear(), sessionStorage.clear()");
       await tab.evaluate(`localStorage.setItem("glomers editor ${stepId}", ${JSON.stringify(code)})`);
       await tab.goto(`${server.baseUrl}#${stepId}`);
       await expect.poll(() => readText(".grade b, .explanation .verdict"), POLLING).toMatch(FINAL_VERDICT);

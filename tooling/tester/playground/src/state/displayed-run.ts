@@ -2,7 +2,6 @@
 
 import type { RunResponse } from "@gossip-glomers/report/play";
 import { parseTrace, type Run, runOfEvents } from "@gossip-glomers/trace";
-import { withPartition } from "../workspace/options.ts";
 import type { Workspace } from "../workspace/workspace.ts";
 
 /** A run that the build made, so that the page can show a result before its worker has started. */
@@ -28,12 +27,4 @@ export function createDisplayedRun(
 
 export function parseRun(response: RunResponse): Run | null {
   return response.kind === "finished" ? runOfEvents(parseTrace(response.trace).events) : null;
-}
-
-/**
- * Identifies a workspace apart from its partition. Dragging the partition makes many runs per second, and their
- * explanations should replace each other without fading or scrolling.
- */
-export function getKeyIgnoringPartition({ step, code, options, seed }: Workspace): string {
-  return JSON.stringify([step, code, withPartition(options, null), seed]);
 }

@@ -6,25 +6,18 @@
  */
 
 import type { FinishedRun, LimitResult, RunResponse } from "@gossip-glomers/report/play";
-import { useEffect, useRef, useState } from "preact/hooks";
-import { countGradingRuns, describeFailure, type GradingRun, gradeStep } from "../lessons/grading.ts";
+import { countGradingRuns, type GradingRun, gradeStep } from "../lessons/grading.ts";
 import { getStep } from "../lessons/steps.ts";
 import type { Runner } from "../runner/runner.ts";
 import type { LimitExplanation } from "../worker/messages.ts";
 import { getDurationSeconds } from "../workspace/options.ts";
-import { savedWork } from "../workspace/saved-work.ts";
-import type { Workspace } from "../workspace/workspace.ts";
+import type { SavedWork } from "../workspace/saved-work.ts";
+import type { Submission, Workspace } from "../workspace/workspace.ts";
 import { createDisplayedRun, type DisplayedRun } from "./displayed-run.ts";
 
-interface Submission {
-  readonly step: string;
-  readonly code: string;
-  /** Someone else's code is graded too, but does not solve the step. */
-  readonly isLinkCode: boolean;
-}
-
-interface Job extends Submission {
+interface Job {
   readonly controller: AbortController;
+  grading: Grading;
 }
 
 /** The progress or result of grading one version of the code. */
@@ -42,6 +35,7 @@ export interface Grading extends Submission {
 
 export interface GradingFailure {
   readonly run: GradingRun;
+  readonly workspace: Workspace;
   readonly headline: string;
   /** The reason for a violated limit. Empty if it is unknown. */
   readonly cause: string;
@@ -53,54 +47,53 @@ export function hasPassed({ passedRuns, totalRuns }: Grading): boolean {
   return passedRuns === totalRuns;
 }
 
-/** Returns the grading of the workspace's code, or null if that code has not been graded. */
-export function useGrading(
-  createRunner: () => Runner,
-  submission: Submission,
-  displayed: DisplayedRun | null,
-): Grading | null {
-  const { step, code, isLinkCode } = submission;
-  const [gradingsByStep, setGradingsByStep] = useState<Readonly<Record<string, Grading>>>({});
-  const { current: jobsByStep } = useRef(new Map<string, Job>());
-  const runner = useRef<Runner | null>(null);
-  const queue = useRef(Promise.resolve());
+export class Grader {
+  readonly #runner: Runner;
+  readonly #saved: SavedWork;
+  readonly #onChange: () => void;
+  readonly #jobsByStep = new Map<string, Job>();
+  #queue = Promise.resolve();
 
-  const isSavedAsPassed = savedWork.hasPassed(getStep(step), code);
-  const hasShortRunPassed =
-    displayed?.workspace.step === step &&
-    displayed.workspace.code === code &&
-    describeFailure(displayed.response) === null;
+  constructor(runner: Runner, saved: SavedWork, onChange: () => void) {
+    this.#runner = runner;
+    this.#saved = saved;
+    this.#onChange = onChange;
+  }
 
-  useEffect(() => {
-    const previous = jobsByStep.get(step);
-    if (previous !== undefined && isSameSubmission(previous, submission)) return;
-    previous?.controller.abort();
-    jobsByStep.delete(step);
-    if (!hasShortRunPassed || isSavedAsPassed) return;
+  /** Returns null if this submission has not been graded. */
+  findGrading(submission: Submission): Grading | null {
+    const grading = this.#jobsByStep.get(submission.step)?.grading;
+    if (grading !== undefined && isSameSubmission(grading, submission)) return grading;
+    const isSavedAsPassed =
+      !submission.isLinkCode && this.#saved.hasPassed(getStep(submission.step), submission.code);
+    return isSavedAsPassed ? { ...createGrading(submission), passedRuns: 1, totalRuns: 1 } : null;
+  }
 
-    const controller = new AbortController();
-    jobsByStep.set(step, { ...submission, controller });
+  follow(submission: Submission, hasShortRunPassed: boolean): void {
+    const previous = this.#jobsByStep.get(submission.step);
+    if (previous !== undefined && !isSameSubmission(previous.grading, submission)) {
+      previous.controller.abort();
+      this.#jobsByStep.delete(submission.step);
+    }
+    if (!hasShortRunPassed || this.findGrading(submission) !== null) return;
+
+    const job: Job = { controller: new AbortController(), grading: createGrading(submission) };
+    this.#jobsByStep.set(submission.step, job);
     const report = (grading: Grading): void => {
-      if (!controller.signal.aborted) setGradingsByStep((current) => ({ ...current, [step]: grading }));
+      job.grading = grading;
+      if (hasPassed(grading) && !grading.isLinkCode) {
+        this.#saved.savePassedCode(getStep(grading.step), grading.code);
+      }
+      this.#onChange();
     };
-    const start = (): Promise<void> => {
-      runner.current ??= createRunner();
-      return grade(runner.current, submission, controller.signal, report);
-    };
-    report(createGrading(submission));
-    queue.current = queue.current.then(start).catch(reportError);
-  }, [hasShortRunPassed, step, code, isLinkCode]);
-
-  const latest = gradingsByStep[step];
-  const grading = latest !== undefined && isSameSubmission(latest, submission) ? latest : null;
-  if (grading !== null && (grading.failure !== null || hasPassed(grading))) return grading;
-  if (isSavedAsPassed) return { ...createGrading(submission), passedRuns: 1, totalRuns: 1 };
-  // The progress begins with "The short run passed", so hide it above a run that fails.
-  return hasShortRunPassed ? grading : null;
+    this.#queue = this.#queue
+      .then(() => grade(this.#runner, submission, job.controller.signal, report))
+      .catch((error) => reportError(error));
+  }
 }
 
 function isSameSubmission(a: Submission, b: Submission): boolean {
-  return a.step === b.step && a.code === b.code && a.isLinkCode === b.isLinkCode;
+  return a.step === b.step && a.code === b.code && a.baseline === b.baseline && a.isLinkCode === b.isLinkCode;
 }
 
 function createGrading(submission: Submission): Grading {
@@ -122,12 +115,18 @@ async function grade(
   signal: AbortSignal,
   onProgress: (grading: Grading) => void,
 ): Promise<void> {
-  const { code } = submission;
+  const { code, baseline } = submission;
   const step = getStep(submission.step);
   let grading = createGrading(submission);
   const { totalRuns } = grading;
   let lastRunMs = 0;
-  const toWorkspace = ({ options, seed }: GradingRun): Workspace => ({ step: step.id, code, options, seed });
+  const toWorkspace = ({ options, seed }: GradingRun): Workspace => ({
+    step: step.id,
+    code,
+    options,
+    seed,
+    baseline,
+  });
 
   const cancel = (): void => runner.cancel();
   signal.addEventListener("abort", cancel);
@@ -158,14 +157,14 @@ async function grade(
 
   const { failure, warning } = result;
   if (failure === null) {
-    if (!submission.isLinkCode) savedWork.savePassedCode(step, code);
     onProgress({ ...grading, passedRuns: totalRuns, warning });
     return;
   }
   const { run, response, headline, because: cause } = failure;
   const limits = isValid(response) ? response.limits : grading.limits;
-  const displayed = isValid(response) ? null : createDisplayedRun(toWorkspace(run), response, lastRunMs);
-  onProgress({ ...grading, limits, warning, failure: { run, headline, cause, displayed } });
+  const workspace = toWorkspace(run);
+  const displayed = isValid(response) ? null : createDisplayedRun(workspace, response, lastRunMs);
+  onProgress({ ...grading, limits, warning, failure: { run, workspace, headline, cause, displayed } });
 }
 
 function isValid(

@@ -1,0 +1,290 @@
+/**
+ * Applies random user actions to two tabs of one browser, while results arrive late and out of order. The model is
+ * what each tab must show, and the code and settings with which each step must open.
+ */
+import { setImmediate } from "node:timers/promises";
+import type { FinishedRun } from "@gossip-glomers/report/play";
+import * as fc from "fast-check";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { FakeRunner, formatInputs, isPassing, readInputs } from "../../test/fake-runner.ts";
+import { createTabStorage, FakeStorage } from "../../test/fake-storage.ts";
+import { assertFinished, editSolution, runWorkspace } from "../../test/run-in-node.ts";
+import { getStarterCode } from "../lessons/sources.ts";
+import { getStep } from "../lessons/steps.ts";
+import { loadWorkspace } from "../workspace/load-workspace.ts";
+import type { SavedWork } from "../workspace/saved-work.ts";
+import { Session } from "../workspace/session.ts";
+import { encodeLink } from "../workspace/share-link.ts";
+import { createWorkspace, type Workspace } from "../workspace/workspace.ts";
+import { hasPassed } from "./grader.ts";
+import { Tab } from "./tab.ts";
+
+const STEP_IDS = ["5c", "5b"];
+const BEHAVIOURS = ["correct", "wasteful", "fragile", "broken"];
+
+const WEIGHTS = {
+  edit: 3,
+  undo: 2,
+  "change settings": 4,
+  "restore code": 1,
+  "open link": 2,
+  "open step": 1,
+  "show failure": 2,
+  "end preview": 1,
+  "press Run": 1,
+  reload: 2,
+  "share and reload": 1,
+  "pause typing": 2,
+  "deliver one result": 5,
+  "deliver all results": 3,
+};
+type Action = keyof typeof WEIGHTS;
+
+interface TabModel {
+  /** Has a baseline only if it came from a link. */
+  workspace: Workspace;
+  isLink: boolean;
+  preview: Pick<Workspace, "options" | "seed" | "baseline"> | null;
+  readonly undoStack: string[];
+}
+
+interface BrowserTab {
+  readonly tab: Tab;
+  readonly saved: SavedWork;
+  readonly tabStorage: ReturnType<typeof createTabStorage>;
+  readonly model: TabModel;
+  /** The responses that the tab's two runners still owe. */
+  readonly pending: (() => void)[];
+}
+
+function pick<Item>(items: readonly Item[], choice: number): Item {
+  const item = items[choice % items.length];
+  if (item === undefined) throw new Error("there is nothing to pick");
+  return item;
+}
+
+async function finishTimers(): Promise<void> {
+  vi.runAllTimers();
+  await setImmediate();
+}
+
+class Browser {
+  readonly tabs: BrowserTab[] = [];
+  readonly #storage = new FakeStorage();
+  readonly #validRun: FinishedRun;
+  readonly #ownByStep = new Map(STEP_IDS.map((id) => [id, createWorkspace(getStep(id))]));
+
+  constructor(validRun: FinishedRun) {
+    this.#validRun = validRun;
+  }
+
+  async openTab(): Promise<void> {
+    const model = { workspace: this.#getOwn("5c"), isLink: false, preview: null, undoStack: [] };
+    this.tabs.push(await this.#loadPage("#5c", createTabStorage(), model));
+  }
+
+  async act(index: number, action: Action, choice: number): Promise<void> {
+    const { tab, saved, model, pending } = pick(this.tabs, index);
+    const { session } = tab;
+    const { step, code } = model.workspace;
+    switch (action) {
+      case "edit":
+      case "undo": {
+        const edited = action === "edit" ? `// ${pick(BEHAVIOURS, choice)} ${index}` : model.undoStack.pop();
+        if (edited === undefined) break;
+        if (action === "edit") model.undoStack.push(code);
+        tab.editCode(edited, choice === 0);
+        this.#expectCode(model, edited, session.isPreview);
+        break;
+      }
+      case "restore code": {
+        const restored = saved.listVersions(getStep(step))[choice]?.code ?? getStarterCode(getStep(step));
+        session.replaceCode(restored);
+        if (model.isLink) this.#expectOpened(model, this.#getOwn(step), false);
+        this.#expectCode(model, restored, session.isPreview);
+        break;
+      }
+      case "change settings": {
+        // There are few values, so that a tab often returns to settings that it has already run.
+        const change = choice < 6 ? { seed: 2 + (choice % 2) } : { options: `--latency ${choice}` };
+        session.changeSettings(change);
+        if (model.preview !== null) {
+          model.preview = { ...model.preview, ...change };
+          break;
+        }
+        model.workspace = { ...model.workspace, ...change };
+        const { options, seed } = model.workspace;
+        if (!model.isLink) this.#ownByStep.set(step, { ...this.#getOwn(step), options, seed });
+        break;
+      }
+      case "open link": {
+        const shared = {
+          step: "5c",
+          code: `// ${pick(BEHAVIOURS, choice)}, from a link`,
+          options: "--latency 77",
+          seed: 9,
+          baseline: choice < 4 ? "// wasteful, from a link" : undefined,
+        };
+        session.open(await loadWorkspace(await encodeLink(shared), saved));
+        this.#expectOpened(model, shared, true);
+        break;
+      }
+      case "open step":
+        session.openStep(getStep(pick(STEP_IDS, choice)));
+        this.#expectOpened(model, this.#getOwn(pick(STEP_IDS, choice)), false);
+        break;
+      case "show failure": {
+        const failure = tab.screen.grading?.failure;
+        if (failure == null) break;
+        tab.showFailure(failure);
+        const { options, seed, baseline } = failure.workspace;
+        model.preview = { options, seed, baseline };
+        break;
+      }
+      case "end preview":
+        session.endPreview();
+        model.preview = null;
+        break;
+      case "press Run":
+        tab.runNow();
+        break;
+      case "reload":
+        if (!model.isLink && code === getStarterCode(getStep(step))) model.workspace = this.#getOwn(step);
+        await this.#reload(index, session.hash);
+        break;
+      case "share and reload": {
+        const shown = this.#getExpectedWorkspace(model);
+        const hash = await encodeLink(tab.screen.workspace);
+        // Sharing a test's settings can give the link that is already open, whose state the tab then resumes.
+        if (hash !== session.hash) {
+          const isOwn = formatInputs(shown) === formatInputs(this.#withOwnBaseline(this.#getOwn(step)));
+          this.#expectOpened(model, isOwn ? this.#getOwn(step) : shown, !isOwn);
+        }
+        await this.#reload(index, hash);
+        break;
+      }
+      case "pause typing":
+        await finishTimers();
+        break;
+      case "deliver one result":
+        pending.splice(choice % pending.length, 1)[0]?.();
+        break;
+      case "deliver all results":
+        await this.deliverAll(pending);
+        break;
+    }
+    // The page refreshes after its own changes, and on the `storage` events of the other tab's.
+    for (const { tab } of this.tabs) tab.refresh();
+    await setImmediate();
+  }
+
+  /** Delivers the newest response first. */
+  async deliverAll(pending: (() => void)[]): Promise<void> {
+    await finishTimers();
+    while (pending.length > 0) {
+      pending.pop()?.();
+      await finishTimers();
+    }
+  }
+
+  check(): void {
+    const saved = this.#storage.openTab();
+    for (const [id, own] of this.#ownByStep) {
+      expect(formatInputs(saved.loadWorkspace(getStep(id))), "the user's saved work").toBe(formatInputs(own));
+    }
+    for (const { tab, model } of this.tabs) {
+      const { workspace, run, grading } = tab.screen;
+      const expected = this.#getExpectedWorkspace(model);
+      expect(formatInputs(workspace), "the workspace on screen").toBe(formatInputs(expected));
+      if (run !== null) expect(readInputs(run.response), "the run's inputs").toBe(formatInputs(expected));
+      if (grading === null) continue;
+
+      const graded = tab.session.isLinkCode ? model.workspace : this.#withOwnBaseline(model.workspace);
+      const isSolved = !tab.session.isLinkCode && saved.hasPassed(getStep(graded.step), graded.code);
+      // A step stays solved if its baseline improves. Grading begins with seed 1.
+      const passes = isPassing({ ...graded, seed: 1, ...(isSolved && { baseline: "wasteful" }) });
+      if (hasPassed(grading)) expect(passes, "the code deserves its pass").toBe(true);
+      if (grading.failure !== null) expect(isPassing({ ...graded, seed: 1 }), "the code passes").toBe(false);
+    }
+  }
+
+  async #loadPage(hash: string, tabStorage: BrowserTab["tabStorage"], model: TabModel): Promise<BrowserTab> {
+    const saved = this.#storage.openTab();
+    const pending: (() => void)[] = [];
+    const runner = new FakeRunner(pending, this.#validRun);
+    const session = new Session(saved, tabStorage, await loadWorkspace(hash, saved));
+    const tab = new Tab({ session, saved, runner, gradingRunner: runner, initialRun: null, onChange() {} });
+    tab.refresh();
+    return { tab, saved, tabStorage, model, pending };
+  }
+
+  async #reload(index: number, hash: string): Promise<void> {
+    const { tabStorage, model } = pick(this.tabs, index);
+    model.preview = null;
+    model.undoStack.length = 0;
+    this.tabs[index] = await this.#loadPage(hash, tabStorage, model);
+  }
+
+  #expectOpened(model: TabModel, workspace: Workspace, isLink: boolean): void {
+    if (workspace.step !== model.workspace.step) model.undoStack.length = 0;
+    model.workspace = workspace;
+    model.isLink = isLink;
+    model.preview = null;
+  }
+
+  #expectCode(model: TabModel, code: string, keepsPreview: boolean): void {
+    const { step } = model.workspace;
+    model.workspace = { ...model.workspace, code };
+    if (!keepsPreview) model.preview = null;
+    if (!model.isLink) this.#ownByStep.set(step, { ...this.#getOwn(step), code });
+  }
+
+  #getExpectedWorkspace({ workspace, isLink, preview }: TabModel): Workspace {
+    return { ...(isLink ? workspace : this.#withOwnBaseline(workspace)), ...preview };
+  }
+
+  #getOwn(stepId: string): Workspace {
+    return this.#ownByStep.get(stepId) ?? createWorkspace(getStep(stepId));
+  }
+
+  #withOwnBaseline(workspace: Workspace): Workspace {
+    const baseline = workspace.step === "5c" ? this.#storage.items.get("glomers passed 5b") : undefined;
+    return { ...workspace, baseline };
+  }
+}
+
+const actions = fc.oneof(
+  ...(Object.keys(WEIGHTS) as Action[]).map((name) => ({
+    arbitrary: fc.constant(name),
+    weight: WEIGHTS[name],
+  })),
+);
+const scripts = fc.array(fc.tuple(fc.constantFrom(0, 0, 1), actions, fc.nat(7)), {
+  maxLength: 60,
+  size: "max",
+});
+
+test("a verdict is always that of the code and settings on screen, and the user's own settings survive", async () => {
+  const options = "-w echo --node-count 1 --time-limit 1 --rate 2 --recovery 0";
+  const validRun = await runWorkspace({ step: "1", code: editSolution("1"), options, seed: 1 });
+  assertFinished(validRun);
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+
+  await fc.assert(
+    fc.property(scripts, async (script) => {
+      const browser = new Browser(validRun);
+      await browser.openTab();
+      await browser.openTab();
+      for (const [index, action, choice] of script) {
+        await browser.act(index, action, choice);
+        browser.check();
+      }
+      // A pass in one tab can change the other's baseline, so both finish twice.
+      for (const index of [0, 1, 0, 1]) await browser.act(index, "deliver all results", 0);
+      browser.check();
+      for (const { tab } of browser.tabs) expect(tab.screen.run, "the last result").not.toBeNull();
+    }),
+    { numRuns: 60 },
+  );
+});
