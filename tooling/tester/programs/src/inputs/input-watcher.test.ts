@@ -1,4 +1,4 @@
-import { appendFileSync, mkdirSync, rmSync, utimesSync } from "node:fs";
+import { appendFileSync, chmodSync, mkdirSync, rmSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
@@ -77,6 +77,12 @@ it("notices a file in a folder that was empty", async () => {
   mkdirSync(join(directory, "empty"));
   const notices = await watch(SUBJECTS["a script"], directory);
   expect(notices(() => edit(join(directory, "empty/a.py")))).toBe(true);
+});
+
+it("notices that a script was made executable", async () => {
+  const directory = createProject(FILES);
+  const notices = await watch(SUBJECTS["a script"], directory);
+  expect(notices(() => chmodSync(join(directory, "node.py"), 0o755))).toBe(true);
 });
 
 it("a source that a build writes again unchanged is no change", async () => {
