@@ -569,11 +569,12 @@ describe("commands", () => {
   it("play shows why a program cannot be built, and runs it once it is fixed", async () => {
     const { path } = writeFiles({ "main.mjs": "let = = 1;" });
     const subject = { kind: "module", file: "main.mjs", args: [] } as const;
-    const runner = await ProgramRunner.create(subject, path, new AbortController().signal);
+    const { signal } = new AbortController();
+    const runner = await ProgramRunner.create(subject, path, signal);
     const request = { options: "-w echo --time-limit 1", seed: 1, challengeId: null };
-    expect(JSON.stringify(await runner.run(request))).toContain("main.mjs:1:1: ");
+    expect(JSON.stringify(await runner.run(request, signal))).toContain("main.mjs:1:1: ");
     writeFileSync(join(path, "main.mjs"), echoNode(""));
-    expect(await runner.run(request)).toMatchObject({ kind: "finished" });
+    expect(await runner.run(request, signal)).toMatchObject({ kind: "finished" });
   });
 });
 
