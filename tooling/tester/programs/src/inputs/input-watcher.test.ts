@@ -79,9 +79,10 @@ it("notices a file in a folder that was empty", async () => {
   expect(notices(() => edit(join(directory, "empty/a.py")))).toBe(true);
 });
 
-it("notices that a script was made executable", async () => {
+it("notices that a script loses and regains its execute permission", async () => {
   const directory = createProject(FILES);
   const notices = await watch(SUBJECTS["a script"], directory);
+  expect(notices(() => chmodSync(join(directory, "node.py"), 0o644))).toBe(true);
   expect(notices(() => chmodSync(join(directory, "node.py"), 0o755))).toBe(true);
 });
 
