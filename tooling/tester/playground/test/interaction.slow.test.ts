@@ -1,6 +1,7 @@
 /** Editing, partitioning, sharing and navigation, including by keyboard and with a screen reader. */
 
 import { createRequire } from "node:module";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { getStep } from "../src/lessons/steps.ts";
@@ -179,7 +180,7 @@ browserTest(
         const { left, bottom } = element.getBoundingClientRect();
         return element.contains(document.elementFromPoint(left + 5, bottom - 3));
       });
-    for (const stepId of ["3d", "3e"]) {
+    for (const stepId of ["3d", ...includeIfNightly("3e")]) {
       await page.goto(`${PAGE_URL}#${stepId}`);
       await page.locator(".steps [aria-current]", { hasText: stepId }).waitFor();
       await page.locator(".lesson .aside").waitFor();

@@ -76,11 +76,13 @@ export function GradeBanner(props: Props): JSX.Element | null {
 function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Element {
   const { failure, workspace, onShowFailure } = props;
   const { condition, introduction } = describeRun(failure.run);
+  const requirement = failure.condition && <span class="cause">To pass: {failure.condition.text}</span>;
   if (isSameWorkspace(failure.workspace, workspace)) {
     return (
       <p class="grade">
         <span>
           <b class="bad">Not solved yet.</b> {introduction}
+          {requirement}
         </span>
       </p>
     );
@@ -90,6 +92,7 @@ function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Elemen
       <span>
         <b class="bad">Not solved yet.</b> <strong>{`${condition}: ${failure.headline}`}</strong>
         {failure.cause !== "" && <span class="cause">{failure.cause}</span>}
+        {requirement}
       </span>
       <button type="button" class="button" onClick={() => onShowFailure(failure)}>
         Show that run

@@ -2,7 +2,7 @@
 import { getTask } from "@gossip-glomers/challenges";
 import type { LimitResult } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
-import { FIRST_STEP, getStep, type Step } from "../lessons/steps.ts";
+import { FIRST_STEP, getPart, getStep, type Step } from "../lessons/steps.ts";
 import { Hints } from "./hints.tsx";
 import { Markup } from "./markup.tsx";
 
@@ -45,6 +45,16 @@ export function Task(props: Props): JSX.Element {
         revealedCount={props.hintCount}
         onReveal={props.onRevealHint}
       />
+      <details class="conditions">
+        <summary>To pass</summary>
+        <ul>
+          {getPart(step).conditions.map(({ id, text, details = "" }) => (
+            <li key={id}>
+              {text} <Markup text={details} />
+            </li>
+          ))}
+        </ul>
+      </details>
       {step === FIRST_STEP && !isExternalProgram && (
         <p>
           <button type="button" class="link" onClick={() => onSelectStep(PREVIEW_STEP)}>

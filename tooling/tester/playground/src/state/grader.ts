@@ -5,6 +5,7 @@
  * graded one at a time, because an official test needs a lot of memory.
  */
 
+import type { Condition } from "@gossip-glomers/challenges";
 import type { FinishedRun, LimitResult, RunResponse } from "@gossip-glomers/report/play";
 import { countGradingRuns, type GradingRun, gradeStep } from "../lessons/grading.ts";
 import { getStep } from "../lessons/steps.ts";
@@ -39,6 +40,8 @@ export interface GradingFailure {
   readonly headline: string;
   /** The reason for a violated limit. Empty if it is unknown. */
   readonly cause: string;
+  /** The condition that the node broke. Null if the run does not show which. */
+  readonly condition: Condition | null;
   /** Null if the run was valid but violated a limit. The worker returns no trace of such a run. */
   readonly displayed: DisplayedRun | null;
 }
@@ -160,11 +163,16 @@ async function grade(
     onProgress({ ...grading, passedRuns: totalRuns, warning });
     return;
   }
-  const { run, response, headline, because: cause } = failure;
+  const { run, response, headline, because: cause, condition } = failure;
   const limits = isValid(response) ? response.limits : grading.limits;
   const workspace = toWorkspace(run);
   const displayed = isValid(response) ? null : createDisplayedRun(workspace, response, lastRunMs);
-  onProgress({ ...grading, limits, warning, failure: { run, workspace, headline, cause, displayed } });
+  onProgress({
+    ...grading,
+    limits,
+    warning,
+    failure: { run, workspace, headline, cause, condition, displayed },
+  });
 }
 
 function isValid(

@@ -201,9 +201,13 @@ async function explainRun(
   if (lead !== undefined && error !== null)
     findings[0] = { ...lead, story: leadWithError(lead.story, error, findings) };
 
+  // The summary must repeat the playground's wording of its finding.
+  const { headline, because } = (data.summary.leadsWithFinding && findings[0]?.story) || data.summary;
+  const summary = { ...data.summary, headline, because };
+
   const needsTrace = !request.isGrading || !isValid;
   const trace = needsTrace ? [traceHeaderLine(result.header), ...events.map(traceLine)].join("\n") : "";
-  return { kind: "finished", data: { ...data, findings }, trace, stepLines, limits, error, blame };
+  return { kind: "finished", data: { ...data, summary, findings }, trace, stepLines, limits, error, blame };
 }
 
 function limitCases(finding: Finding): Finding {
