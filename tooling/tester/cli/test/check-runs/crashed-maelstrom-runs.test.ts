@@ -246,6 +246,18 @@ describe("an interrupted run", () => {
     const { unwrapped } = await check(directory, "store");
     expect(unwrapped).toMatch(toPattern(LOGGED_KEY_ERROR));
     expect(unwrapped).toContain("stderr: KeyError: 'message_id'");
+    const { findings } = JSON.parse((await check(directory, "store", true)).out);
+    expect(findings).toMatchObject([{ kind: "uncaught-error" }, { kind: "interrupted" }]);
+  });
+
+  test("says that no request succeeded, instead of advising to wait", async () => {
+    const directory = createStore("interrupted");
+    edit(directory, "jepsen.log", (log) =>
+      log.replace(/:ok\t:echo\t.*/g, ':info\t:echo\t"Please"\t:net-timeout'),
+    );
+    const { unwrapped } = await check(directory, "store");
+    expect(unwrapped).toContain(render(phrase("no-request-answered", { count: 6 })));
+    expect(unwrapped).not.toContain(render(phrase("advice-let-run-finish")));
   });
 
   test("shows a wrong answer that its log has, but has no verdict", async () => {

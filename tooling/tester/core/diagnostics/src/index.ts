@@ -70,13 +70,17 @@ export {
   type StoryView,
 } from "./steps/whole-run.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";
-export { describeFailedAnalysis, summarizeException } from "./stored/jvm-exception.ts";
+export { describeFailedAnalysis } from "./stored/jvm-exception.ts";
 export {
   describeMaelstromCrash,
   explainMaelstromCrash,
   findSetupMistakes,
 } from "./stored/maelstrom-crash.ts";
-export { describeErrorsInLogs, describeOptionWarningsInLogs, quoteErrorInLogs } from "./stored/node-logs.ts";
+export {
+  describeErrorsInLogs,
+  describeOptionWarningsInLogs,
+  explainErrorsInLogs,
+} from "./stored/node-logs.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
 export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage.ts";

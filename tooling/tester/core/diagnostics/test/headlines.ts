@@ -45,6 +45,7 @@ interface Promised {
   "envelope-invalid": { node: string };
   "error-code-missing": { node: string };
   "error-code-unknown": { node: string; excerpt: string };
+  "error-logged": Promised["error-uncaught"];
   "error-uncaught": {
     nodes: readonly string[];
     text: string;

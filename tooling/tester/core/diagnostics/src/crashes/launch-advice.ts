@@ -31,11 +31,22 @@ const SHELL_ERROR_IN_OTHER_LANGUAGE = /^\S[^:\n]*\.(py|[cm]?[jt]s|rb|clj|exs|php
 const MISSING_FILE =
   /No such ?file|ENOENT|FileNotFound|Cannot find module|Unable to access jarfile|find or load main class/i;
 
+/** Matches a word that looks like a path or a file name. */
+const FILE_NAME = /[\w.~/-]*(?:\/|\.[a-z])[\w./-]*/gi;
+
+/** Matches an absolute path. One in a temporary directory may be a relative path that a runtime has resolved. */
+const ABSOLUTE_PATH = /^\/(?!(?:private\/)?(?:tmp|var\/tmp|var\/folders)\/)/;
+
+/** The missing file is the last one on its line, which may begin with the program's own path. */
+function mayLackRelativeFile(line: string): boolean {
+  return MISSING_FILE.test(line) && !ABSOLUTE_PATH.test(line.match(FILE_NAME)?.at(-1) ?? "");
+}
+
 /** Advises on an exit of unknown cause, but only if its status or its output calls for that. */
 export function adviseOnExit(code: number | null, stderr: readonly string[]): readonly Phrase[] {
   const advice: Phrase[] = code === 0 ? [phrase("advice-run-until-killed")] : [];
   if (stderr.some((line) => UNBUILT_TYPESCRIPT.test(line))) advice.push(phrase("advice-build-typescript"));
-  else if (stderr.some((line) => MISSING_FILE.test(line))) advice.push(phrase("advice-working-directory"));
+  else if (stderr.some(mayLackRelativeFile)) advice.push(phrase("advice-working-directory"));
   return advice;
 }
 

@@ -9,7 +9,7 @@ import {
   type StoredRun,
 } from "@gossip-glomers/trace";
 import { abbreviateError } from "../crashes/crash.ts";
-import type { Finding } from "../finding/finding.ts";
+import { type Finding, plainFinding } from "../finding/finding.ts";
 import { listEntries } from "../logs/entries.ts";
 import { describeLoggedErrors, type ErrorNote, identifyError } from "../logs/logged-errors.ts";
 import { describeOptionWarnings } from "../logs/option-warnings.ts";
@@ -41,10 +41,17 @@ export function describeLastError(node: string, log: readonly string[]): readonl
   return [phrase("last-error-logged", { text: abbreviateError(last) })];
 }
 
-/** Quotes the stderr lines of the first exception from `describeErrorsInLogs`. */
-export function quoteErrorInLogs(nodeLogs: StoredRun["nodeLogs"]): readonly Phrase[] {
-  const lines = listErrors(nodeLogs)[0]?.error.excerpt ?? [];
-  return lines.map((line) => phrase("detail-output", { stream: "stderr", line: truncateLine(line) }));
+/** Returns a finding for each logged exception, which quotes its lines of stderr. */
+export function explainErrorsInLogs(nodeLogs: StoredRun["nodeLogs"]): readonly Finding[] {
+  const findings: Finding[] = [];
+  for (const { sentence: headline, error } of listErrors(nodeLogs)) {
+    if (headline.id !== "error-logged") continue;
+    const details = error.excerpt.map((line) =>
+      phrase("detail-output", { stream: "stderr", line: truncateLine(line) }),
+    );
+    findings.push(plainFinding("uncaught-error", "error", { headline, details }));
+  }
+  return findings;
 }
 
 export function describeOptionWarningsInLogs(nodeLogs: StoredRun["nodeLogs"]): readonly Phrase[] {

@@ -43,6 +43,7 @@ export type HeadlineId =
   | "envelope-invalid"
   | "error-code-missing"
   | "error-code-unknown"
+  | "error-logged"
   | "error-uncaught"
   | "exited-silently"
   | "exited-with-message"

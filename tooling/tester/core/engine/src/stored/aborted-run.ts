@@ -3,13 +3,12 @@
  * last operation. Such a run has no verdict, but its logs and journal usually show why it ended.
  */
 import {
-  describeErrorsInLogs,
+  explainErrorsInLogs,
   type Finding,
   findSetupMistakes,
   getTraits,
   type Phrase,
   phrase,
-  quoteErrorInLogs,
 } from "@gossip-glomers/diagnostics";
 import type { RunLog } from "@gossip-glomers/maelstrom";
 import {
@@ -50,13 +49,15 @@ export function explainAbortedRun(stored: StoredRun, log: RunLog | null, config:
   const mistakes = operations === null ? findSetupMistakes(run) : findMistakes(run, config);
   const errors = mistakes.filter(({ severity }) => severity === "error");
   const warnings = mistakes.filter(({ severity }) => severity === "warning");
+  // Users often press Ctrl-C after a node has died.
+  if (crash === null) errors.push(...explainErrorsInLogs(stored.nodeLogs));
   if (crash !== null) warnings.push(...warnOfIncompleteJournal(stored));
   // Report causes before effects. Errors in the nodes normally come first, because they caused Maelstrom's
   // crash (a timeout, for example). If a node exited, the exit is a separate bug and comes first instead.
   const isEffect = errors.length > 0 && crash?.kind !== "node-exited";
   const unfinished =
     crash === null
-      ? explainStop(stored, log, mistakes.length > 0)
+      ? explainStop(log, errors.length + warnings.length > 0)
       : createCrash(crash, stored, run, isEffect);
   const leading = isEffect ? [...errors, ...unfinished.findings] : [...unfinished.findings, ...errors];
   return { run, stats: countOperations(log), unfinished, findings: [...leading, ...warnings] };
@@ -114,26 +115,19 @@ function findMistakes(run: Run, config: CheckConfig): readonly Finding[] {
   );
 }
 
-/**
- * Explains a stopped run. Searches the node logs for errors, because users often press Ctrl-C after a node
- * has died.
- */
-function explainStop({ nodeLogs }: StoredRun, log: RunLog | null, hasMistakes: boolean): Unfinished {
-  const errors = describeErrorsInLogs(nodeLogs);
+function explainStop(log: RunLog | null, hasMistakes: boolean): Unfinished {
   const facts: Phrase[] = log?.stage === "initialising" ? [phrase("stopped-during-init")] : [];
-  facts.push(...errors);
-  const details = quoteErrorInLogs(nodeLogs);
-  if (log?.isInterrupted === true) {
-    const text = "interrupted by a signal, such as Ctrl-C";
-    if (errors.length === 0 && !hasMistakes) facts.push(phrase("advice-let-run-finish"));
+  if (log?.isInterrupted !== true)
     return stoppedEarly({
-      headline: phrase("run-interrupted", { text }),
-      because: facts,
-      details,
+      headline: phrase("run-incomplete"),
+      because: [explainMissingHistory(log), ...facts],
     });
-  }
-  const because = [explainMissingHistory(log), ...facts];
-  return stoppedEarly({ headline: phrase("run-incomplete"), because, details });
+  const { invoke = 0, ok = 0, fail = 0, info = 0 } = log.operationCounts;
+  // Requests that are merely pending say nothing about the nodes.
+  if (info > 0 && ok + fail === 0) facts.push(phrase("no-request-answered", { count: invoke }));
+  else if (!hasMistakes) facts.push(phrase("advice-let-run-finish"));
+  const text = "interrupted by a signal, such as Ctrl-C";
+  return stoppedEarly({ headline: phrase("run-interrupted", { text }), because: facts });
 }
 
 function explainMissingHistory(log: RunLog | null): Phrase {

@@ -80,6 +80,8 @@ export const STORED_RUN_WORDING = {
     "Without -w, Maelstrom runs the workload lin-kv. If you meant another, name it with -w. For lin-kv, add --concurrency 2n.",
 
   "stopped-during-init": "Maelstrom was still waiting for the nodes to reply to init.",
+  "no-request-answered": (p: { count: number }): string =>
+    `Until then, clients had sent ${pluralize(p.count, "request")}, and none had succeeded.`,
   "advice-let-run-finish":
     "The history is stored only after the last operation, so let the test run to its end.",
   "log-breaks-off":
