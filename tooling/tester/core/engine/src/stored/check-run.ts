@@ -139,7 +139,7 @@ export interface CheckedRun {
   readonly failedAnalysis: readonly Phrase[];
   /** See `JudgedRun`. */
   readonly maelstrom?: JudgedRun["maelstrom"];
-  /** The run's options, if it recorded them. */
+  /** The run's options, if it recorded them. Lazy, because a store's table rarely needs to parse them. */
   readonly header: TraceHeader | null;
   /** Returns null if the history is untimed. */
   readonly latencies: () => Latencies | null;
@@ -313,7 +313,9 @@ export function checkRun(
     failedAnalysis,
     ...(config.isForeignRun &&
       isMaelstromTest && { maelstrom: { valid: results && readValidity(results), failedAnalysis } }),
-    header: resolveHeader(stored),
+    get header() {
+      return resolveHeader(stored);
+    },
     latencies: () => (stored.timed ? summarizeLatencies(run) : null),
     countServerBytes: verdict.countServerBytes,
     nodeLogs: stored.nodeLogs,
@@ -360,7 +362,9 @@ function checkAbortedRun(
     unfinished,
     crash: log?.crash ?? null,
     failedAnalysis: [],
-    header: resolveHeader(stored),
+    get header() {
+      return resolveHeader(stored);
+    },
     latencies: () => null,
     countServerBytes: () => null,
     nodeLogs: stored.nodeLogs,

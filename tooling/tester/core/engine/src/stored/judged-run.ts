@@ -20,13 +20,16 @@ export function readJudgedRun(directory: string, files: Files, workload: Workloa
 export function toJudgedRun(checked: CheckedRun): JudgedRun {
   const { config, run, valid, results, again, workloadFile, countServerBytes, part, stored, maelstrom } =
     checked;
+  const getHeader = lazily(() => checked.header ?? synthesizeHeader(config.workload, run));
   // For a bare history file, also keep the notes on which settings we assumed. The reader needs them to
   // understand the verdict.
   const getFindings = lazily(() =>
     checked.findings.filter((finding) => checked.isBareHistory || isAboutRun(finding)),
   );
   return {
-    header: checked.header ?? synthesizeHeader(config.workload, run),
+    get header() {
+      return getHeader();
+    },
     run,
     valid,
     results,

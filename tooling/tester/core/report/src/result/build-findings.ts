@@ -11,16 +11,15 @@ import {
 import type { RunOutcome } from "@gossip-glomers/engine";
 import { type RunCode, runOfEvents, type SourceLocation, type TraceEvent } from "@gossip-glomers/trace";
 import { withRecording } from "../code/cite-lines.ts";
-import { formatSource, truncate } from "../format.ts";
+import { formatSource } from "../format.ts";
 import { listFindings } from "../summary/run-summary.ts";
 import { renderCode, renderSetupCode } from "../terminal/code.ts";
 import type { ShrunkRun } from "../terminal/screen.ts";
 import { createStyle } from "../terminal/style.ts";
+import { describeMessage, limitQuotes, shorten } from "./describe-message.ts";
 import type { ResolveLocation, ResultFinding } from "./result.ts";
 
 const MAX_FINDINGS = 5;
-const MAX_QUOTES = 20;
-const MAX_TEXT_LENGTH = 500;
 
 /** Matches a location in compiler output: `./main.go:12:3: undefined: x`. */
 const FILE_AND_LINE = /(?<![^\s"'(])([^\s"'():]+):(\d+)/;
@@ -83,20 +82,6 @@ export function describeError(message: string, resolve: ResolveLocation): Result
   const named = error?.isInProject ? [error.frame] : [...finding.quotes, finding.headline].map(parseLocation);
   const location = resolveFirst(named, resolve);
   return { ...finding, ...toFields(location) };
-}
-
-/** The first line of the message is the headline, and the others are quoted. */
-export function describeMessage(kind: string, message: string): ResultFinding {
-  const [headline = "", ...quotes] = message.trim().split("\n");
-  return {
-    kind,
-    severity: "error",
-    headline: shorten(headline),
-    cause: "",
-    ...toFields(null),
-    steps: [],
-    quotes: limitQuotes(quotes),
-  };
 }
 
 function reduceFinding({ kind, severity, story }: Finding, resolve: ResolveLocation): ResultFinding {
@@ -197,15 +182,4 @@ function formatStep(
   if (isGuilty === true) parts.push("[root cause]");
   else if (isWrong === true) parts.push("[wrong]");
   return parts.join(" ");
-}
-
-/** Keeps both ends of a long output: a compiler prints its cause first, and a runtime often last. */
-function limitQuotes(quotes: readonly string[]): readonly string[] {
-  if (quotes.length <= MAX_QUOTES) return quotes.map(shorten);
-  const half = MAX_QUOTES / 2;
-  return [...quotes.slice(0, half), "…", ...quotes.slice(-half)].map(shorten);
-}
-
-function shorten(text: string): string {
-  return truncate(text, MAX_TEXT_LENGTH);
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { describeError, describeMessage } from "./build-findings.ts";
+import { describeError } from "./build-findings.ts";
+import { describeMessage } from "./describe-message.ts";
 import { renderAnnotations, renderJunit, renderResultJson } from "./render.ts";
 import type { CommandResult, ReportedTest, ResultFinding } from "./result.ts";
 

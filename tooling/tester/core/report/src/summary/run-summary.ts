@@ -5,7 +5,7 @@
 
 import type { Validity } from "@gossip-glomers/checkers";
 import { type Finding, getTraits, phrase, plainFinding, render } from "@gossip-glomers/diagnostics";
-import { type JudgedRun, toStatus } from "@gossip-glomers/engine/data";
+import { hasUnfiredFault, type JudgedRun, toStatus } from "@gossip-glomers/engine/data";
 import { describePass } from "./describe-pass.ts";
 
 /** A heading, and a sentence or two below it. */
@@ -83,17 +83,16 @@ const KINDS_WITHOUT_VERDICT: ReadonlySet<Finding["kind"]> = new Set([
   "huge-offset",
   "incomparable-ids",
   "initial-value",
-  "interrupted",
   "negative-offset",
   "never-ok",
   "only-empty-polls",
   "unchecked-model",
   "undecided",
-  "unfired-fault",
   "unseen",
 ] as const);
 
-function findReason({ valid, findings, interrupted = null, part }: JudgedRun): Finding | undefined {
+function findReason(judged: JudgedRun): Finding | undefined {
+  const { valid, findings, interrupted = null, part } = judged;
   if (part?.finding) return part.finding;
   if (valid === true) return undefined;
   const [first] = findings;
@@ -105,9 +104,10 @@ function findReason({ valid, findings, interrupted = null, part }: JudgedRun): F
   }
   if (first?.severity === "error") return first;
   if (valid === false) return undefined;
-  // A run that did not finish may also lack reads or faults, but only as a consequence.
+  // If the requested test did not take place, that says more than any check that could not decide.
   return (
     findings.find(({ kind }) => kind === "interrupted") ??
+    findings.find(({ kind }) => kind === "unfired-fault" && hasUnfiredFault(judged)) ??
     findings.find(
       (finding) => KINDS_WITHOUT_VERDICT.has(finding.kind) || getTraits(finding).absence === "read",
     )

@@ -26,7 +26,7 @@ import type { Validity } from "@gossip-glomers/checkers";
 import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
 import { NS_PER_MS, type Run } from "@gossip-glomers/trace";
 import { capitalize } from "../format.ts";
-import { describeMessage } from "../result/build-findings.ts";
+import { describeMessage } from "../result/describe-message.ts";
 import type { ResultFinding } from "../result/result.ts";
 import type { MeasuredRun } from "../summary/overload.ts";
 import { quoteSentence } from "./escape.ts";

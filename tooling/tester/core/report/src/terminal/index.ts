@@ -3,9 +3,9 @@ export { withExecutedLines } from "../code/cite-lines.ts";
 export { describeExecution, describeFact } from "../code/describe-code.ts";
 export {
   describeError,
-  describeMessage,
   listRunFindings,
 } from "../result/build-findings.ts";
+export { describeMessage } from "../result/describe-message.ts";
 export { renderAnnotations, renderJunit, renderResultJson } from "../result/render.ts";
 export type {
   CommandResult,
