@@ -164,7 +164,7 @@ function chooseLimits(step: Step, run: DisplayedRun | null, grading: Grading | n
   const limits = [...listUnmeasuredLimits(step.id)];
   const baselineStep = findBaselineStep(step.id);
   if (baselineStep !== null) {
-    const text = `fewer messages between nodes per operation than in step ${baselineStep.id}`;
+    const text = `fewer messages between nodes per operation (client request) than the solution of step ${baselineStep.id}`;
     limits.push({ metric: "msgs/op", text, value: null, violation: null, cause: "" });
   }
   return [...limits, ...listRules(step.id).map(createUncheckedRule)];

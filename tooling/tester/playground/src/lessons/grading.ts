@@ -122,9 +122,8 @@ function explainFailure(graded: GradedRun, condition: Condition | null, verdict?
 /** Says in one sentence why a run does not pass. Returns null if it passes. */
 export function describeFailure(response: RunResponse): string | null {
   if (response.kind === "stopped") return response.headline;
-  const { valid, findings } = response.data;
-  if (valid !== true)
-    return findings[0]?.story.headline ?? "The checker could not determine whether the run is valid.";
+  const { outcome, headline } = response.data.summary;
+  if (outcome !== "valid") return headline;
   return explainViolatedLimit(response)?.headline ?? null;
 }
 
