@@ -292,10 +292,11 @@ describe("a history file", () => {
       node: "process 1",
       f: "read",
       key: "0",
+      isKeyless: true,
       outcome: { output: "3" },
     });
-    const write = phrase("request-write", { key: "0", value: "1", isThirdPerson: true });
-    const read = phrase("request-read", { key: "0", isThirdPerson: true });
+    const write = phrase("request-other", { f: "write", value: { edn: "1" }, isThirdPerson: true });
+    const read = phrase("request-other", { f: "read", value: null, isThirdPerson: true });
     const reply = phrase("reply-value", { value: "3" });
     expect(out).toBe(
       [
@@ -303,9 +304,9 @@ describe("a history file", () => {
         `         ${render(phrase("model-state-after", { call: "write(1)", state: "1" }))}`,
         "",
         `  ${render(phrase("step-invokes", { client: "process 0", request: write }))}  (operation 0)`,
-        `  ${render(phrase("step-confirms", { node: "process 0" }))}  (operation 1)`,
+        `  ${render(phrase("step-confirms", { node: "process 0", isClient: true }))}  (operation 1)`,
         `  ${render(phrase("step-invokes", { client: "process 1", request: read }))}  (operation 2)`,
-        `▶ ${render(phrase("step-replies", { node: "process 1", reply }))}  (operation 3)`,
+        `▶ ${render(phrase("step-replies", { node: "process 1", isClient: true, reply }))}  (operation 3)`,
         "",
         "Run         lin-kv in register.edn: all 2 operations returned ok.",
       ].join("\n"),

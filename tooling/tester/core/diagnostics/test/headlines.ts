@@ -7,6 +7,7 @@ import type { HeadlinePhrase } from "../src/wording/headline.ts";
 type None = Record<never, never>;
 type Value = { edn: string; json?: string };
 type ReadResult = string | readonly string[] | null;
+type HistoryTerms = { isClient?: true; server?: string; isKeyless?: true };
 
 interface Promised {
   "all-offsets-shifted": { shift: number };
@@ -24,7 +25,12 @@ interface Promised {
   "case-unexplained": None;
   "challenge-unmet": { text: string };
   "collection-returned-as-value": { node: string; value: Value };
-  "commit-forgotten": { node: string; key: string; offset: number };
+  "commit-forgotten": {
+    node: string;
+    key: string;
+    offset: number;
+    delay?: { age: number; wasListed: boolean; laterOffset: number | null };
+  };
   "commit-invented": { node: string; key: string; offset: number };
   "commit-unshared": { node: string; committer: string; key: string; offset: number };
   "committed-record-never-polled": { key: string; value: string | Value };
@@ -77,8 +83,8 @@ interface Promised {
   "invariant-broken": { name: string };
   "invariant-violated": { message: string };
   "key-always-polled-empty": { key: string };
-  "key-not-linearizable": { key: string };
-  "key-undecided": { key: string };
+  "key-not-linearizable": { key: string } & HistoryTerms;
+  "key-undecided": { key: string } & HistoryTerms;
   "killed-by-signal": { node: string; signal: string };
   "last-read-failed": { node: string };
   "last-reads-undecided": None;
@@ -113,7 +119,7 @@ interface Promised {
       | { type: string; error: string | null }
       | { type: string }
     )[];
-  };
+  } & { server?: string };
   "model-error": { problem: string };
   "model-forbids": {
     call: string;
@@ -121,14 +127,14 @@ interface Promised {
       | { type: string; output: string | null }
       | { type: string; error: string | null }
       | { type: string };
-  };
+  } & { server?: string };
   "model-search-undecided": {
     call: string;
     outcome:
       | { type: string; output: string | null }
       | { type: string; error: string | null }
       | { type: string };
-  };
+  } & { server?: string };
   "models-unchecked": { models: readonly string[] };
   "models-unknown": { models: readonly string[] };
   "mutex-leaked": { mutex: string; lockLine: string; node: string; unit?: string };
@@ -196,13 +202,18 @@ interface Promised {
       | { type: string };
     firstTo: string;
     secondTo: string;
-  };
+  } & HistoryTerms;
   "register-failed-update-applied": {
     key: string;
     operation: { f: string; found: string | null; written: string | null; node: string };
     isObserved: boolean;
   };
-  "register-key-reported-missing": { node: string; key: string; value: string; isNull: boolean };
+  "register-key-reported-missing": {
+    node: string;
+    key: string;
+    value: string;
+    isNull: boolean;
+  } & HistoryTerms;
   "register-matching-cas-rejected": {
     node: string;
     f: string;
@@ -213,9 +224,9 @@ interface Promised {
       | { type: string; error: string | null }
       | { type: string };
     value: string;
-  };
+  } & HistoryTerms;
   "register-null-reads": { count: number; readCount: number; node: string };
-  "register-read-got-error-22": { node: string; key: string };
+  "register-read-got-error-22": { node: string; key: string } & HistoryTerms;
   "register-reply-fits-no-order": {
     node: string;
     f: string;
@@ -225,7 +236,7 @@ interface Promised {
       | { type: string; output: string | null }
       | { type: string; error: string | null }
       | { type: string };
-  };
+  } & HistoryTerms;
   "register-result-fits-no-order": {
     node: string;
     f: string;
@@ -236,7 +247,7 @@ interface Promised {
       | { type: string; error: string | null }
       | { type: string };
     operation: { f: string; found: string | null; written: string | null; node: string };
-  };
+  } & HistoryTerms;
   "register-results-conflict": {
     node: string;
     f: string;
@@ -247,7 +258,7 @@ interface Promised {
       | { type: string; error: string | null }
       | { type: string };
     count: number;
-  };
+  } & HistoryTerms;
   "register-stale-result": {
     node: string;
     f: string;
@@ -259,7 +270,7 @@ interface Promised {
       | { type: string };
     operation: { f: string; found: string | null; written: string | null; node: string };
     earlier: { f: string; found: string | null; written: string | null };
-  };
+  } & HistoryTerms;
   "register-value-never-written": {
     node: string;
     f: string;
@@ -271,7 +282,7 @@ interface Promised {
       | { type: string };
     operation: { f: string; found: string | null; written: string | null; node: string };
     hasFailedUpdate: boolean;
-  };
+  } & HistoryTerms;
   "replied-only-to-init": { node: string; type: string };
   "replied-twice": { node: string; type: string; client: string };
   "replied-with-unexpected-error": {
@@ -293,7 +304,7 @@ interface Promised {
   "reply-invents-write": { node: string; requested: Value; returned: Value };
   "reply-lacks-field": { node: string; type: string; name: string; isUnsent?: true; cause?: string };
   "reply-lacks-newline": { node: string; client: string };
-  "reply-late": { node: string; type: string; latency: number };
+  "reply-late": { node: string; type: string; latency: number; wasQueued?: true };
   "reply-misaddressed": { node: string; client: string; to: string };
   "reply-to-closed-client": { node: string; client: string };
   "reply-unrequested": { node: string; client: string; type: string };

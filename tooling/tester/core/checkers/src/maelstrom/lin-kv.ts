@@ -56,7 +56,9 @@ export function checkLinearizableByKey(
   const maelstrom = checked.map((both) => both.maelstrom);
   const analysis: LinearizabilityAnalysis = {
     kind: "linearizability",
-    keyedRun: lazily(() => (isKeyed ? run : { ...run, history: addImplicitKey(run.history) })),
+    keyedRun: lazily(() =>
+      isKeyed ? run : { ...run, history: addImplicitKey(run.history), hasImplicitKey: true },
+    ),
     registers: maelstromCompat ? maelstrom : definition,
     maelstromRegisters: maelstrom,
     areObservationsChecked: !maelstromCompat,

@@ -1,3 +1,4 @@
+import { runOfEvents } from "@gossip-glomers/trace";
 import { describe, expect, test } from "vitest";
 import { runFromMessages, type ScriptedMessage } from "../../test/message-run.ts";
 import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
@@ -41,7 +42,7 @@ describe("warns of a node", () => {
       // The commit, the listing, and the reply to each.
       messages: [0, 1, 2, 3],
     });
-    expect(finding?.story.headline).toBe('n0 lost committed offset 7 of key "k".');
+    expect(finding?.story.headline).toMatch(/^n0 did not list offset 7 of key "k", .* the commit\.$/);
     expect(finding?.story.steps.at(-1)?.sentence).toBe("n0 lists no offset for key k");
   });
 
@@ -78,6 +79,25 @@ describe("warns of a node", () => {
     expect(explainLostCommits(runFromMessages(...exchanges.flat()))[0]?.summary).toContain(
       "There is 1 more finding.",
     );
+  });
+});
+
+describe("an omitted commit", () => {
+  const omission = [...commit("c1", "n0", { k: 7 }), ...list("c2", "n0", {})];
+
+  test.each([
+    [7, "It listed it later."],
+    [9, "It listed offset 9 later."],
+  ])("is not called lost if the node later lists offset %i", (k, ending) => {
+    const [finding] = explainLostCommits(runFromMessages(...omission, ...list("c3", "n0", { k })));
+    expect(finding?.story.headline).toMatch(/^n0 did not yet list offset 7 of key "k", /);
+    expect(finding?.story.headline).toContain(`after it acknowledged the commit. ${ending}`);
+  });
+
+  test("is lost if the node still omits it after ten seconds, whatever other nodes list", () => {
+    const { events } = runFromMessages(...omission, ...list("c3", "n1", { k: 7 }));
+    const slowed = runOfEvents(events.map((event, index) => ({ ...event, at: index * 10e9 })));
+    expect(explainLostCommits(slowed)[0]?.story.headline).toBe('n0 lost committed offset 7 of key "k".');
   });
 });
 

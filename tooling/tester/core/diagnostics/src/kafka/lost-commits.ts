@@ -1,5 +1,5 @@
 /**
- * Warns when a node acknowledges a commit and then forgets it, or never learns about another node's commit.
+ * Warns when a node acknowledges a commit and then omits it, or never learns about another node's commit.
  *
  *     c1 -> n0   commit_offsets {"7":4}        n0 -> c1   commit_offsets_ok
  *     c2 -> n0   list_committed_offsets ["7"]  n0 -> c2   {"offsets":{}}, or an offset below 4
@@ -24,12 +24,13 @@ import type { Finding } from "../finding/finding.ts";
 import { focusStep } from "../steps/focus.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
+import type { CommitDelay } from "../wording/phrases/kafka.ts";
 
 /**
- * The time allowed for a commit to reach other nodes. Nodes may replicate commits only periodically, and the
- * final phase may begin right after a commit.
+ * The time allowed for a commit to reach other nodes, or to be listed before we call it lost. Nodes may
+ * publish commits only periodically, and the final phase may begin right after a commit.
  */
-const MIN_FOREIGN_COMMIT_AGE_NS: Nanoseconds = 10e9;
+const MAX_COMMIT_DELAY_NS: Nanoseconds = 10e9;
 
 interface LostCommit {
   readonly commit: AcknowledgedExchange;
@@ -44,7 +45,7 @@ export function explainLostCommits(run: Run): readonly Finding[] {
     commit.offset !== 0 &&
     commit.node !== listing.node &&
     listing.request.at >= finalStart &&
-    listing.request.at - commit.reply.at >= MIN_FOREIGN_COMMIT_AGE_NS;
+    listing.request.at - commit.reply.at >= MAX_COMMIT_DELAY_NS;
   const forgotten = explainUnlisted(run, "lost-commit", wasAcknowledgedAtSameNodeBefore);
   // Skip the replication check if a node forgets even its own commits, to avoid reporting one bug twice.
   if (forgotten.length > 0 || finalStart === Number.POSITIVE_INFINITY) return forgotten;
@@ -109,6 +110,23 @@ function wasAcknowledgedAtSameNodeBefore(
   return commit.node === listing.node && commit.reply.id < listing.request.id;
 }
 
+/**
+ * Returns nothing if the commit is lost, which means that the node still omits it long afterwards. Otherwise
+ * the trace shows only that this listing omitted it.
+ */
+function findDelay(run: Run, { commit, listing }: LostCommit): { delay?: CommitDelay } {
+  const listings = listAcknowledged(run, "list_committed_offsets", listing.key).filter(
+    ({ node, request }) => node === listing.node && request.id > commit.reply.id,
+  );
+  const complete = listings.filter((other) => !listsLessThan(other, commit));
+  const later = complete.find(({ request }) => request.id > listing.request.id);
+  const isOld = listings.some(({ request }) => request.at - commit.reply.at >= MAX_COMMIT_DELAY_NS);
+  if (later === undefined && isOld) return {};
+  const age = listing.reply.at - commit.reply.at;
+  const wasListed = complete.some(({ request }) => request.id < listing.request.id);
+  return { delay: { age, wasListed, laterOffset: later?.offset ?? null } };
+}
+
 function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): FindingCase {
   const { node, key, reply } = listing;
   const context = [commit.request, commit.reply, listing.request];
@@ -122,7 +140,7 @@ function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): Finding
   const isOwn = commit.node === node;
   return buildCase({
     headline: isOwn
-      ? phrase("commit-forgotten", params)
+      ? phrase("commit-forgotten", { ...params, ...findDelay(run, { commit, listing }) })
       : phrase("commit-unshared", { ...params, committer: commit.node }),
     advice: phrase(isOwn ? "advice-consumer-rereads" : "advice-share-commits"),
     steps: [...context.map((message) => messageStep(run, message)), wrong],

@@ -24,6 +24,7 @@ import { nameHandler } from "../evidence/handling.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import { stateCause } from "../finding/cause.ts";
 import { describeState, quoteUncertainStates } from "../model/findings.ts";
+import { findHistoryTerms } from "../steps/history-terms.ts";
 import type { WitnessOperation } from "../steps/witness-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -72,7 +73,10 @@ function explainWitness(
   const history = listRegisterCalls(run).filter((call) => isSameDatum(call.key, register.key));
   const unlinearizable = history.find(({ end }) => end.index === blocked.end.index);
   if (unlinearizable === undefined) {
-    const headline = phrase("key-not-linearizable", { key: formatValue(register.key) });
+    const headline = phrase("key-not-linearizable", {
+      key: formatValue(register.key),
+      ...findHistoryTerms(run, blocked.end),
+    });
     return { ...explained, buildCase: () => ({ headline }) };
   }
   const partners = history

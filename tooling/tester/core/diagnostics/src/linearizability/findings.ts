@@ -44,7 +44,7 @@ export function explainLinearizability(run: Run, analysis: LinearizabilityAnalys
   if (isValid) return [...warnOfSuspiciousReads(run, analysis), ...warnOfHiddenMistakes(run, analysis)];
   return [
     ...explainViolations(analysis),
-    ...explainUndecided(run, analysis.registers),
+    ...explainUndecided(analysis),
     ...warnOfSuspiciousReads(run, analysis),
   ];
 }
@@ -98,7 +98,7 @@ function explainViolations({ keyedRun, registers, maelstromRegisters }: Lineariz
   const lead =
     conflicts.slice(0, MAX_LEAD_CANDIDATES).find(({ explain }) => explain().hasCause) ?? conflicts[0];
   if (lead === undefined) return [];
-  const cases: LazyCase[] = [() => labelLeadConflict(lead.register, lead.explain().buildCase())];
+  const cases: LazyCase[] = [() => labelLeadConflict(run, lead.register, lead.explain().buildCase())];
   for (const conflict of conflicts) {
     if (conflict !== lead) cases.push(() => labelConflict(conflict.register, conflict.explain().buildCase()));
   }
@@ -117,7 +117,8 @@ function drawLongestOrder(
 ): Linearization | null {
   const deadEnd = findDeadEnd();
   if (deadEnd === null) return null;
-  return buildLinearization(run, { key: formatValue(register.key), deadEnd, isExhausted: true, witness });
+  const key = run.hasImplicitKey ? null : formatValue(register.key);
+  return buildLinearization(run, { key, deadEnd, isExhausted: true, witness });
 }
 
 /** Returns the violations in the order in which they occurred. */
@@ -140,29 +141,37 @@ function labelConflict(register: RegisterResult, explained: FindingCase): Findin
  * Labels the first case, and adds a detail if its key is sequentially consistent. Later cases skip this
  * check, because their details are never shown.
  */
-function labelLeadConflict(register: RegisterResult, explained: FindingCase): FindingCase {
+function labelLeadConflict(run: Run, register: RegisterResult, explained: FindingCase): FindingCase {
   const described = labelConflict(register, explained);
   // Skip keys with failed operations. An error reply reveals something about the register's value, but
   // `isSequentiallyConsistent` ignores that information.
   const hasErrors = register.ops.some(({ end }) => end.type === "fail");
   if (hasErrors || !isSequentiallyConsistent(register.ops)) return described;
-  const key = formatValue(register.key);
   return {
     ...described,
-    details: [...(described.details ?? []), phrase("detail-sequentially-consistent", { key })],
+    details: [
+      ...(described.details ?? []),
+      phrase("detail-sequentially-consistent", describeRegister(run, register)),
+    ],
   };
 }
 
 /** Warns about keys whose search ran out of budget. That proves no bug in the nodes. */
-function explainUndecided(run: Run, registers: readonly RegisterResult[]): readonly Finding[] {
+function explainUndecided({ keyedRun, registers }: LinearizabilityAnalysis): readonly Finding[] {
+  const run = keyedRun();
   const cases = registers
     .filter(({ valid }) => valid === "unknown")
     .map((register) => describeUndecided(run, register));
   return buildFindings(run, "undecided", "warning", cases);
 }
 
-function describeUndecided(run: Run, { key, firstUnlinearizable }: RegisterResult): FindingCase {
-  const headline = phrase("key-undecided", { key: formatValue(key) });
+function describeRegister(run: Run, { key }: RegisterResult): { key: string; isKeyless?: true } {
+  return { key: formatValue(key), ...(run.hasImplicitKey && { isKeyless: true }) };
+}
+
+function describeUndecided(run: Run, register: RegisterResult): FindingCase {
+  const { firstUnlinearizable } = register;
+  const headline = phrase("key-undecided", describeRegister(run, register));
   const because = [phrase("contradictions-not-ruled-out"), phrase("advice-less-concurrency")];
   if (firstUnlinearizable === null) return { headline, because };
   const { time: at, index } = firstUnlinearizable.end;

@@ -20,6 +20,7 @@
 import { type DescribedOutcome, formatValue, isSameDatum, readErrorName } from "@gossip-glomers/checkers";
 import { type Run, senderOf } from "@gossip-glomers/trace";
 import { nameHandler } from "../evidence/handling.ts";
+import { findHistoryTerms } from "../steps/history-terms.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { RegisterResult } from "../wording/phrases/linearizability.ts";
@@ -100,7 +101,7 @@ function describeResult(run: Run, call: RegisterCall): RegisterResult {
   const outcome = describeOutcome(call);
   const key = formatValue(call.key);
   const from = call.f === "cas" ? summarizeCall(run, call).found : null;
-  return { node, f: call.f, key, from, outcome };
+  return { node, f: call.f, key, from, outcome, ...findHistoryTerms(run, call.end) };
 }
 
 function describeOutcome({ f, outcome, expected, end }: RegisterCall): DescribedOutcome {

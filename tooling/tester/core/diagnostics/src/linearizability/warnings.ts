@@ -18,6 +18,7 @@ import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
+import { findHistoryTerms } from "../steps/history-terms.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findConfirmedFailure, reportsState } from "./applied-failure.ts";
@@ -76,6 +77,7 @@ function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): 
       key: formatValue(read.key),
       value,
       isNull: false,
+      ...findHistoryTerms(run, read.end),
     }),
     advice: explainReadWithoutServiceCall(run, read.end)?.advice,
     steps: listWitnessSteps(run, {
@@ -99,6 +101,7 @@ export function warnOfReadsWithError22(run: Run): readonly Finding[] {
 function explainReadWithError22(run: Run, read: RegisterCall): FindingCase {
   return buildCase({
     headline: phrase("register-read-got-error-22", {
+      ...findHistoryTerms(run, read.end),
       node: nameErrorSource(run, read),
       key: formatValue(read.key),
     }),

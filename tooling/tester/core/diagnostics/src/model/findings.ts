@@ -22,6 +22,7 @@ import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Quote } from "../finding/story.ts";
 import { abbreviateOutcome, describeCall, describeCalls, MAX_VALUE_CHARS } from "../steps/describe-call.ts";
+import { findHistoryTerms } from "../steps/history-terms.ts";
 import type { WitnessOperation } from "../steps/witness-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "../wording/abbreviate-middle.ts";
@@ -129,7 +130,7 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
 
   const abbreviate = createOutcomeAbbreviator(deadEnd);
   const allowed = listAllowedOutcomes(deadEnd);
-  const headline = buildHeadline(blocked, allowed, abbreviate);
+  const headline = buildHeadline(run, blocked, allowed, abbreviate);
   // If only one state is possible and the headline lists its allowed outcomes, the details would add nothing.
   const isHeadlineComplete = allowed !== null && states.length === 1;
 
@@ -191,13 +192,19 @@ function listAllowedOutcomes({ states, hasMoreStates }: DeadEnd): readonly Descr
 }
 
 function buildHeadline(
+  run: Run,
   blocked: DescribedCall,
   allowed: readonly DescribedOutcome[] | null,
   abbreviate: OutcomeAbbreviator,
 ): HeadlinePhrase {
-  const observed = { call: abbreviateCall(blocked), outcome: abbreviate(blocked.outcome) };
+  const observed = { ...describeServedCall(run, blocked), outcome: abbreviate(blocked.outcome) };
   if (allowed === null) return phrase("model-forbids", observed);
   return phrase("model-allows-only", { ...observed, allowed: allowed.map(abbreviate) });
+}
+
+function describeServedCall(run: Run, call: DescribedCall): { call: string; server?: string } {
+  const { server } = findHistoryTerms(run, call.invocation);
+  return { call: abbreviateCall(call), ...(server !== undefined && { server }) };
 }
 
 /** Quotes the results that each possible state allows, unless there is only one state. */
@@ -233,7 +240,7 @@ export function describeState(
   const state = abbreviateMiddle(only.state, MAX_VALUE_CHARS);
   const update = linearization.findLast(({ hasChangedState }) => hasChangedState);
   if (update === undefined) return { facts: [phrase("model-state-unchanged", { state })], named: [] };
-  const stateAfter = phrase("model-state-after", { call: abbreviateCall(update), state });
+  const stateAfter = phrase("model-state-after", { ...describeServedCall(run, update), state });
 
   // If the update was still in progress, only an earlier result shows that it had taken effect.
   const precedesBlocked = (call: DescribedCall) =>

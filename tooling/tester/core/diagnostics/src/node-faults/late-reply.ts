@@ -11,6 +11,8 @@ import { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "@gossi
 import {
   type ClientRequest,
   clientRequests,
+  isInForce,
+  listCrashes,
   type NodeFault,
   type NodeFaultEvent,
   type Run,
@@ -73,27 +75,31 @@ function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: C
   const latency = at - request.at;
   const delay = findUnansweredCall(run, request, at);
   const facts: Phrase[] = [];
+  let wasQueued = false;
   if (until < Number.POSITIVE_INFINITY) {
     const timeout = until - request.at;
     facts.push(phrase("client-timed-out", { client: request.src, timeout }));
     // If the node would have replied in time without the request's network delay, mention that delay.
     const arrivedAt = run.deliveries.get(request.id);
     if (arrivedAt !== undefined && at - arrivedAt < timeout) {
-      facts.push(
-        phrase("request-delayed", { node, transit: arrivedAt - request.at, handling: at - arrivedAt }),
-      );
+      // Maelstrom's main branch delivers a killed node's queued requests after the restart, however old.
+      wasQueued = listCrashes(run, node).some((crash) => isInForce(crash, request.at));
+      const wait = { node, transit: arrivedAt - request.at, handling: at - arrivedAt };
+      facts.push(phrase(wasQueued ? "request-queued" : "request-delayed", wait));
     }
   }
   facts.push(...(delay?.facts ?? []));
   return {
-    headline: phrase("reply-late", { node, type: typeOf(request), latency }),
+    headline: phrase("reply-late", { node, type: typeOf(request), latency, ...(wasQueued && { wasQueued }) }),
     facts,
-    advice: REPLY_IN_TIME,
+    advice: wasQueued ? phrase("advice-old-request-mutes-node") : REPLY_IN_TIME,
     steps: drawReply(
       run,
       [request, ...(delay?.cited ?? [])],
       event,
-      phrase("step-answers-late", { node, latency }),
+      wasQueued
+        ? phrase("step-answers-departed-client", { node, client: request.src })
+        : phrase("step-answers-late", { node, latency }),
     ),
     messages: [request.id],
   };

@@ -28,6 +28,7 @@ import { describePolledPair, describeRecord } from "./describe-record.ts";
 import { describeKeys } from "./describe-transaction.ts";
 import { describeElement, describeKeyValues, describeSpread } from "./describe-value.ts";
 import type { Focus } from "./focus-kinds.ts";
+import { findHistoryTerms } from "./history-terms.ts";
 import { keyParam } from "./log-records.ts";
 import { cite } from "./steps.ts";
 
@@ -35,6 +36,13 @@ import { cite } from "./steps.ts";
 export function focusStep(run: Run, step: Step, focus: Focus | undefined): Step {
   const focused = focus && (describeOperation(run, step, focus) ?? describeMessage(run, step, focus));
   return focused === undefined ? step : cite({ ...step, phrase: focused });
+}
+
+/** Appends the operation's `:node`, if it comes from a history file that has one. */
+export function addServer(run: Run, step: Step, operation: Operation): Step {
+  const { server } = findHistoryTerms(run, operation);
+  if (server === undefined) return step;
+  return cite({ ...step, phrase: phrase("step-on-server", { step: step.phrase, server }) });
 }
 
 function describeOperation(run: Run, step: Step, focus: Focus): Phrase | undefined {

@@ -54,7 +54,7 @@ describe("the steps of an operation", () => {
   test("name the process if the run has no trace", () => {
     expect(sentences(runOfHistory(run.history)).slice(0, 2)).toEqual([
       "process 4 reads",
-      "process 4 returns 7",
+      "process 4 receives 7",
     ]);
   });
 });

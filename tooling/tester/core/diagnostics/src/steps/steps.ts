@@ -35,6 +35,7 @@ import type { Step, StepFields } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { truncate } from "../wording/excerpts.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
+import type { Replier } from "../wording/phrases/steps.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
 
@@ -74,7 +75,9 @@ export function requestStep(run: Run, operation: Operation, marks: StepMarks = {
   const client = nameClient(run, operation);
   // A history without a trace names no nodes: `process 1 reads key 0` instead of `c1 asks n0 to read key 0`.
   const isThirdPerson = node === undefined;
-  const request = describeRequest(invocation, isThirdPerson);
+  const { f, value } = invocation;
+  const argument = run.hasImplicitKey && isVector(value) ? (value[1] ?? null) : value;
+  const request = describeRequest({ f, value: argument }, isThirdPerson);
   const asks =
     node === undefined
       ? phrase("step-invokes", { client, request })
@@ -116,7 +119,8 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   const reply = replyId === undefined ? undefined : run.messages.get(replyId);
   // Prefer the reply's actual sender, because a leader may reply on another node's behalf.
   const node = senderOf(reply) ?? event?.node;
-  const replier = node ?? `process ${completion.process}`;
+  const replier: Replier =
+    node === undefined ? { node: nameClient(run, completion), isClient: true } : { node };
   // A missing reply message does not prove that the node was silent, because a history without a trace has no
   // messages. Check the completion too.
   const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
@@ -131,7 +135,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
     role: isUnanswered ? "silence" : "answer",
     phrase: isUnanswered
       ? describeSilence(replier, followUp?.request, mayBeAnsweredLate(run, completion))
-      : describeOutcome(run, completion, isReplierUnproven(run, reply) ? UNKNOWN_NODE : replier),
+      : describeOutcome(run, completion, isReplierUnproven(run, reply) ? { node: UNKNOWN_NODE } : replier),
     // Use the reply's send time, because the node's state may change while the reply is in flight.
     at: reply?.at ?? completion.time,
     ...(node === undefined ? {} : { node }),
@@ -148,9 +152,9 @@ export function mayBeAnsweredLate(run: Run, completion: Operation): boolean {
   return kind === "late" || kind === "possibly-late";
 }
 
-function describeSilence(node: string, followUp: SendEvent | undefined, isLate: boolean): Phrase {
-  if (followUp === undefined) return phrase("step-no-reply", { node, isLate });
-  return phrase("step-no-reply-to-follow-up", { node, type: typeOf(followUp), isLate });
+function describeSilence(replier: Replier, followUp: SendEvent | undefined, isLate: boolean): Phrase {
+  if (followUp === undefined) return phrase("step-no-reply", { ...replier, isLate });
+  return phrase("step-no-reply-to-follow-up", { node: replier.node, type: typeOf(followUp), isLate });
 }
 
 /**
@@ -167,27 +171,31 @@ function isAcknowledgement(run: Run, completion: Operation): boolean {
   return isSameDatum(findInvocation(run, completion).value, value);
 }
 
-function describeOutcome(run: Run, completion: Operation, node: string): Phrase {
+function describeOutcome(run: Run, completion: Operation, replier: Replier): Phrase {
   const { f, type, value, error, exception } = completion;
   if (exception !== undefined) {
     const reply = findErrorReply(run, completion);
-    if (reply !== null) return phrase("step-replies-error", { node, reply: phrase("error-reply", reply) });
+    if (reply !== null)
+      return phrase("step-replies-error", { ...replier, reply: phrase("error-reply", reply) });
     const isMalformed = classifyFailure(run, completion) === "malformed-reply";
-    return phrase(isMalformed ? "step-malformed-reply" : "step-unusable-reply", { node });
+    return phrase(isMalformed ? "step-malformed-reply" : "step-unusable-reply", replier);
   }
   if (type !== "ok")
-    return phrase("step-rejects", { node, reason: error === undefined ? null : describeError(error) });
+    return phrase("step-rejects", { ...replier, reason: error === undefined ? null : describeError(error) });
   const logReply = QUOTED_LOG_FUNCTIONS.has(f) ? exchangeOf(run, completion.index).reply : undefined;
   if (logReply !== undefined) {
-    return phrase("step-sends-body", { from: node, to: logReply.dest, body: excerptBody(logReply) });
+    return phrase("step-sends-body", { from: replier.node, to: logReply.dest, body: excerptBody(logReply) });
   }
-  if (isAcknowledgement(run, completion)) return phrase("step-confirms", { node });
+  if (isAcknowledgement(run, completion)) return phrase("step-confirms", replier);
   const argument = findInvocation(run, completion).value;
   // Handle keyless reads here, because `describeReply` would mistake a two-element set for a register's
   // `[key value]`.
   if (f === "read" && argument === null)
-    return phrase("step-replies", { node, reply: phrase("reply-value", { value: nodeValue(run, value) }) });
-  return phrase("step-replies", { node, reply: describeReply(run, completion) });
+    return phrase("step-replies", {
+      ...replier,
+      reply: phrase("reply-value", { value: nodeValue(run, value) }),
+    });
+  return phrase("step-replies", { ...replier, reply: describeReply(run, completion) });
 }
 
 /**

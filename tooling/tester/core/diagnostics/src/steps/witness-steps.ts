@@ -11,7 +11,7 @@ import { exchangeOf, isClient, Journal, type Run, type SendEvent, senderOf } fro
 import { findHandling } from "../evidence/handling.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
-import { focusStep } from "./focus.ts";
+import { addServer, focusStep } from "./focus.ts";
 import type { Focus } from "./focus-kinds.ts";
 import { quotedStep } from "./quoted-steps.ts";
 import { replyStep, requestStep } from "./steps.ts";
@@ -89,6 +89,7 @@ function listOperationSteps(
   const steps: Step[] = [];
   if (request !== null) steps.push(focusStep(run, requestStep(run, operation, request), focus));
   if (operation.type !== "invoke") steps.push(focusStep(run, replyStep(run, operation, reply), focus));
+  if (steps[0] !== undefined) steps[0] = addServer(run, steps[0], operation);
   for (const { firstAttempt } of findHandling(run, operation)?.forwards ?? []) {
     const step = quotedStep(run, firstAttempt);
     steps.push(run.deliveries.has(firstAttempt.id) ? focusStep(run, step, { on: "forward" }) : step);

@@ -27,3 +27,13 @@ export interface Renderer {
   phrase(phrase: NestedPhrase): string;
   value(value: HistoryValue): string;
 }
+
+/** Adapts a phrase about an operation to a history without messages. */
+export interface HistoryTerms {
+  /** Set if the phrase's `node` is a client process, which receives replies instead of sending them. */
+  readonly isClient?: true;
+  /** The operation's `:node`. */
+  readonly server?: string;
+  /** Set if the history has one register, so that the phrase's `key` is only a placeholder. */
+  readonly isKeyless?: true;
+}

@@ -65,7 +65,7 @@ describe("a register", () => {
     const { valid, findings } = checkLinearizableByKey(runOfHistory(history));
     expect(valid).toBe(true);
     expect(findings.map(({ severity, story }) => [severity, story.headline])).toEqual([
-      ["warning", "process 0 returned error 22 for a read of key 0."],
+      ["warning", "process 0 received error 22 for a read of key 0."],
     ]);
   });
 

@@ -26,7 +26,7 @@ test("a lost key is shown with its write, and a second finding says that Maelstr
   const [violation, disagreement, ...others] = findingsOf(LOST_KEY);
   expect(violation).toMatchObject({ kind: "not-linearizable", severity: "error", operations: [1, 5] });
   expect(violation?.story.headline).toBe(
-    "process 1 replied that key 0 does not exist, although the key had held value 3.",
+    "process 1 was told that the register does not exist, although it had held value 3.",
   );
   expect(disagreement?.story.phrases).toMatchObject({
     headline: { id: "stricter-than-maelstrom" },
@@ -83,7 +83,7 @@ test("a read of null is shown with the write before it", () => {
     historyOf("0 invoke write 3\n0 ok write 3\n0 invoke read nil\n0 ok read nil"),
   );
   expect(violation?.story.headline).toBe(
-    "process 0 returned null for key 0, although the key had held value 3.",
+    "process 0 received null for the register, although it had held value 3.",
   );
   expect(violation?.story.steps.at(-1)?.phrase.id).toBe("step-replies");
 });
@@ -92,7 +92,7 @@ test("a rejected cas is shown with the write of its from", () => {
   const history = historyOf("0 invoke write 3\n0 ok write 3\n0 invoke cas [3 4]\n0 fail cas [3 4]");
   const [violation] = findingsOf(withError(history, "precondition-failed"));
   expect(violation?.story.headline).toBe(
-    "process 0's cas of key 0 from value 3 failed with precondition-failed, which no valid order of the operations explains.",
+    "process 0's cas from value 3 failed with precondition-failed, which no valid order of the operations explains.",
   );
   expect(violation?.operations).toEqual([1, 3]);
 });
@@ -110,6 +110,6 @@ test("a rejected cas that is wrong only in the light of a later read is shown wi
   const [violation] = findingsOf(withError(history, "precondition-failed"));
   expect(violation?.operations).toEqual([5, 7]);
   expect(violation?.story.headline).toBe(
-    "process 1's read of key 0 returned 1, which no valid order of the operations explains.",
+    "process 1's read returned 1, which no valid order of the operations explains.",
   );
 });

@@ -83,7 +83,7 @@ test("an intermediate read shows both writes, and does not call an indeterminate
   const [finding] = checkRwRegister(runOfHistory(history)).findings;
   expect(finding?.story.steps.map(({ sentence }) => sentence).slice(0, 2)).toEqual([
     "process 0 writes 1 to key 9, writes 2",
-    "process 0 does not reply",
+    "process 0 receives no reply",
   ]);
 });
 

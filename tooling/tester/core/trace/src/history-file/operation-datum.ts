@@ -69,6 +69,7 @@ export function parseOperation(fields: DatumRecord, position: number): MutableOp
   const op: MutableOperation = { index, time, type, process, f, value };
   if (fields.error !== undefined) op.error = fields.error;
   if (isRecord(fields.exception)) op.exception = parseException(fields.exception);
+  if (!isAbsent(fields.node)) op.server = excerpt(toName(fields.node) ?? printEdn(fields.node));
   if (fields["final?"] === true) op.final = true;
   if (fields["seek-to-beginning?"] === true) op.seekToBeginning = true;
   if (!isAbsent(fields["rebalance-log"])) op.rebalanceLog = fields["rebalance-log"];

@@ -1,8 +1,9 @@
 /** The wording of findings about Kafka-style logs. */
-import type { OperationType } from "@gossip-glomers/trace";
+import type { Nanoseconds, OperationType } from "@gossip-glomers/trace";
 import { endSentence, formatTimes, joinWithAnd, listNodes, pluralize } from "../english.ts";
 import { quoteExcerpt } from "../excerpts.ts";
 import type { BodyValue, NestedPhrase, Operand, Renderer } from "../params.ts";
+import { formatRoughDuration } from "../time.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
 
 export interface RecordParams {
@@ -62,6 +63,16 @@ interface RecordAtClient extends RecordParams {
 /** The node is null in a history without a trace. */
 interface PolledRecord extends RecordParams {
   readonly node: string | null;
+}
+
+/** A listing omitted a commit, but the run does not show that the commit was lost. */
+export interface CommitDelay {
+  /** The time from the acknowledgement to the listing. */
+  readonly age: Nanoseconds;
+  /** Whether an earlier listing had included the commit. */
+  readonly wasListed: boolean;
+  /** The offset in the next listing that includes the commit, if there is one. */
+  readonly laterOffset: number | null;
 }
 
 export const KAFKA_WORDING = {
@@ -153,8 +164,15 @@ export const KAFKA_WORDING = {
   // Committed offsets
   "commit-invented": (p: { node: string; key: string; offset: number }): string =>
     `${p.node} listed offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} as committed, but no client had committed it.`,
-  "commit-forgotten": (p: { node: string; key: string; offset: number }): string =>
-    `${p.node} lost committed offset ${p.offset} of key ${quoteExcerpt(p.key, 1)}.`,
+  "commit-forgotten": (p: { node: string; key: string; offset: number; delay?: CommitDelay }): string => {
+    const commit = `offset ${p.offset} of key ${quoteExcerpt(p.key, 1)}`;
+    if (p.delay === undefined) return `${p.node} lost committed ${commit}.`;
+    const { age, wasListed, laterOffset } = p.delay;
+    const verb = laterOffset === null || wasListed ? "did not list" : "did not yet list";
+    const omission = `${p.node} ${verb} ${commit}, ${formatRoughDuration(age)} after it acknowledged the commit.`;
+    if (laterOffset === null) return omission;
+    return `${omission} It listed ${laterOffset === p.offset ? "it" : `offset ${laterOffset}`} later.`;
+  },
   "commit-unshared": (p: { node: string; committer: string; key: string; offset: number }): string =>
     `Offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} was committed on ${p.committer}, but ${p.node} did not list it at the end of the run.`,
 

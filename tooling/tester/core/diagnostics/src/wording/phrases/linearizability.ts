@@ -2,17 +2,17 @@
 
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/trace";
-import { pluralize } from "../english.ts";
-import type { NestedPhrase, Renderer } from "../params.ts";
+import { capitalize, pluralize } from "../english.ts";
+import type { HistoryTerms, NestedPhrase, Renderer } from "../params.ts";
 import { formatTime } from "../time.ts";
-import { printOutcome } from "./model.ts";
+import { formatServer, printOutcome } from "./model.ts";
 
 interface KeyAndHeadline {
   readonly key: string;
   readonly headline: NestedPhrase;
 }
 
-export interface RegisterResult {
+export interface RegisterResult extends HistoryTerms {
   readonly node: string;
   readonly f: string;
   readonly key: string;
@@ -39,10 +39,17 @@ interface OperationOnKey {
   readonly operation: OperationSummary;
 }
 
-interface ValueAtNode {
-  readonly node: string;
+interface Register extends HistoryTerms {
   readonly key: string;
+}
+
+interface ValueAtNode extends Register {
+  readonly node: string;
   readonly value: string;
+}
+
+function nameRegister({ key, isKeyless }: Register): string {
+  return isKeyless ? "the register" : `key ${key}`;
 }
 
 /**
@@ -50,7 +57,8 @@ interface ValueAtNode {
  * diagrams differ. Some phrases have extra params that only users' scripts read.
  */
 function describeResult(p: RegisterResult): string {
-  const call = `${p.f} of key ${p.key}${p.from === null ? "" : ` from value ${p.from}`}`;
+  const target = p.isKeyless ? "" : ` of key ${p.key}`;
+  const call = `${p.f}${target}${p.from === null ? "" : ` from value ${p.from}`}${formatServer(p)}`;
   const error = p.outcome.type === "fail" ? p.outcome.error : null;
   const result = error === null ? printOutcome(p.outcome) : `failed with ${error}`;
   return `${p.node}'s ${call} ${result}, which no valid order of the operations explains.`;
@@ -75,11 +83,13 @@ export const REGISTER_WORDING = {
     `Error ${p.code} guarantees that nothing changed, but ${p.node} had already sent the change to ${p.receiver}.`,
 
   "register-key-reported-missing": (p: ValueAtNode & { isNull: boolean }): string => {
-    const claim = p.isNull ? `returned null for key ${p.key}` : `replied that key ${p.key} does not exist`;
-    return `${p.node} ${claim}, although the key had held value ${p.value}.`;
+    const claim = p.isNull
+      ? `${p.isClient ? "received" : "returned"} null for ${nameRegister(p)}`
+      : `${p.isClient ? "was told" : "replied"} that ${nameRegister(p)} does not exist`;
+    return `${p.node} ${claim}${formatServer(p)}, although ${p.isKeyless ? "it" : "the key"} had held value ${p.value}.`;
   },
-  "register-read-got-error-22": (p: { node: string; key: string }): string =>
-    `${p.node} returned error 22 for a read of key ${p.key}.`,
+  "register-read-got-error-22": (p: Register & { node: string }): string =>
+    `${p.node} ${p.isClient ? "received" : "returned"} error 22 for a read of ${nameRegister(p)}${formatServer(p)}.`,
   "register-null-reads": (p: { count: number; readCount: number; node: string }): string => {
     const reads =
       p.count === p.readCount ? "Every successful read" : `${p.count} of ${pluralize(p.readCount, "read")}`;
@@ -108,11 +118,11 @@ export const REGISTER_WORDING = {
   "register-results-conflict": (p: RegisterResult & { count: number }): string => describeResult(p),
   "register-matching-cas-rejected": (p: RegisterResult & { value: string }): string => describeResult(p),
   "register-reply-fits-no-order": (p: RegisterResult): string => describeResult(p),
-  "key-not-linearizable": (p: { key: string }): string => `Key ${p.key} is not linearizable.`,
-  "detail-sequentially-consistent": (p: { key: string }): string =>
-    `Key ${p.key} is not linearizable, but in this run it is sequentially consistent: one order explains all successful operations if their times are ignored.`,
-  "key-undecided": (p: { key: string }): string =>
-    `The checker could not decide whether key ${p.key} is linearizable: too many operations overlap.`,
+  "key-not-linearizable": (p: Register): string => `${capitalize(nameRegister(p))} is not linearizable.`,
+  "detail-sequentially-consistent": (p: Register): string =>
+    `${capitalize(nameRegister(p))} is sequentially consistent in this run: if times are ignored, a valid order exists.`,
+  "key-undecided": (p: Register): string =>
+    `The checker could not decide whether ${nameRegister(p)} is linearizable: too many operations overlap.`,
   "linearizable-until-operation": (p: { index: number }): string =>
     `It is linearizable up to operation ${p.index}.`,
   "linearizable-until": (p: { at: Nanoseconds }): string => `It is linearizable up to ${formatTime(p.at)}.`,

@@ -6,10 +6,15 @@
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
 import { pluralize } from "../english.ts";
 import { firstWords } from "../excerpts.ts";
+import type { HistoryTerms } from "../params.ts";
 
-interface CallOutcome {
+interface CallOutcome extends Pick<HistoryTerms, "server"> {
   readonly call: string;
   readonly outcome: DescribedOutcome;
+}
+
+export function formatServer({ server }: HistoryTerms): string {
+  return server === undefined ? "" : ` on ${server}`;
 }
 
 /** Formats a call's outcome as a verb phrase, such as `returned 3`. */
@@ -42,11 +47,11 @@ export const MODEL_WORDING = {
     `The network delivered ${p.from}'s "${firstWords(p.type, 2)}" to ${p.to} twice.`,
 
   "model-allows-only": (p: CallOutcome & { readonly allowed: readonly DescribedOutcome[] }): string =>
-    `${p.call} ${printOutcome(p.outcome)}, but the model allows only ${printAlternatives(p.allowed)}.`,
+    `${p.call}${formatServer(p)} ${printOutcome(p.outcome)}, but the model allows only ${printAlternatives(p.allowed)}.`,
   "model-forbids": (p: CallOutcome): string =>
-    `${p.call} ${printOutcome(p.outcome)}, which the model does not allow at that point.`,
-  "model-state-after": (p: { call: string; state: string }): string =>
-    `After ${p.call}, the state is ${p.state}.`,
+    `${p.call}${formatServer(p)} ${printOutcome(p.outcome)}, which the model does not allow at that point.`,
+  "model-state-after": (p: HistoryTerms & { call: string; state: string }): string =>
+    `After ${p.call}${formatServer(p)}, the state is ${p.state}.`,
   "model-state-seen-earlier": (
     p: CallOutcome & Record<"client" | "laterClient" | "laterCall", string>,
   ): string =>

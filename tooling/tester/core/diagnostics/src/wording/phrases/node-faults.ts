@@ -41,8 +41,15 @@ export const FAULT_WORDING = {
   "source-unknown": (p: { node: string; address: string }): string =>
     `${p.node} sent a message from ${p.address}, which does not exist.`,
 
-  "reply-late": (p: { node: string; type: string; latency: Nanoseconds }): string =>
-    `${p.node} took ${formatRoughDuration(p.latency)} to reply to ${withArticle(p.type)} request.`,
+  "reply-late": (p: { node: string; type: string; latency: Nanoseconds; wasQueued?: true }): string =>
+    p.wasQueued
+      ? `${p.node} replied to ${withArticle(p.type)} request that had arrived while it was down.`
+      : `${p.node} took ${formatRoughDuration(p.latency)} to reply to ${withArticle(p.type)} request.`,
+  "request-queued": (p: { node: string; transit: Nanoseconds; handling: Nanoseconds }): string =>
+    `Maelstrom queued the request for ${formatRoughDuration(p.transit)} and delivered it after the restart. ` +
+    `${p.node} replied ${formatRoughDuration(p.handling)} later, and could not know the request's age.`,
+  "advice-old-request-mutes-node":
+    "Maelstrom still ignores a node after a reply to a client that has closed.",
   "client-timed-out": (p: { client: string; timeout: Nanoseconds }): string =>
     `${p.client} had timed out after ${formatRoughDuration(p.timeout)}.`,
   "request-delayed": (p: { node: string; transit: Nanoseconds; handling: Nanoseconds }): string =>

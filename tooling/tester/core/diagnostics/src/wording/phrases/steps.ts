@@ -9,8 +9,8 @@ import {
   readExactJson,
 } from "@gossip-glomers/trace";
 import { type BodyExcerpt, formatBodyExcerpt } from "../body-excerpt.ts";
-import { joinWithAnd, pluralize } from "../english.ts";
-import type { BodyValue, HistoryValue, NestedPhrase, Operand, Renderer } from "../params.ts";
+import { compareNodeNames, joinWithAnd, pluralize } from "../english.ts";
+import type { BodyValue, HistoryTerms, HistoryValue, NestedPhrase, Operand, Renderer } from "../params.ts";
 import { formatDuration, formatTime } from "../time.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
 import { rewordViolation } from "../violations.ts";
@@ -73,8 +73,12 @@ interface ClientRequest {
   readonly request: NestedPhrase;
 }
 
-interface NodeReply {
+/** The node that replies. If a history does not name it, the client that receives the reply. */
+export interface Replier extends Pick<HistoryTerms, "isClient"> {
   readonly node: string;
+}
+
+interface NodeReply extends Replier {
   readonly reply: NestedPhrase;
 }
 
@@ -115,8 +119,9 @@ interface Conjugation {
   readonly isThirdPerson: boolean;
 }
 
-/** List cut links for at most this many receivers, so that the list fits on one line. */
+/** Cut links are spelled out for at most this many receivers, and otherwise abbreviated to fit on one line. */
 const MAX_LISTED_RECEIVERS = 3;
+const MAX_LISTED_CUTS = 6;
 
 /** These limits keep the summary of fault-affected messages on one line. */
 const MAX_LISTED_TYPES = 3;
@@ -141,23 +146,25 @@ export const STEP_WORDING = {
     `${p.client} ${renderer.phrase(p.request)}`,
   "step-requests": (p: ClientRequest & { node: string }, renderer: Renderer): string =>
     `${p.client} asks ${p.node} to ${renderer.phrase(p.request)}`,
-  "step-confirms": (p: { node: string }): string => `${p.node} replies ok`,
+  "step-confirms": (p: Replier): string => `${startReply(p, "replies")} ok`,
+  "step-on-server": (p: InnerStep & { server: string }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)} on ${p.server}`,
   "step-confirms-update": (p: { node: string; client: string }): string =>
     `${p.node} replies ok to ${p.client}`,
   "step-replies": (p: NodeReply, renderer: Renderer): string =>
-    `${p.node} returns ${renderer.phrase(p.reply)}`,
+    `${startReply(p, "returns")} ${renderer.phrase(p.reply)}`,
   "step-replies-error": (p: NodeReply, renderer: Renderer): string =>
-    `${p.node} returns ${renderer.phrase(p.reply)}`,
-  "step-rejects": (p: { node: string; reason: Operand | null }, renderer: Renderer): string =>
+    `${startReply(p, "returns")} ${renderer.phrase(p.reply)}`,
+  "step-rejects": (p: Replier & { reason: Operand | null }, renderer: Renderer): string =>
     p.reason === null
-      ? `${p.node} returns an error`
-      : `${p.node} returns an error: ${rewordViolation(formatValue(p.reason, renderer))}`,
+      ? `${startReply(p, "returns")} an error`
+      : `${startReply(p, "returns")} an error: ${rewordViolation(formatValue(p.reason, renderer))}`,
   "step-no-reply-to-follow-up": (p: { node: string; type: string; isLate: boolean }): string =>
     `${p.node} does not reply${p.isLate ? " in time" : ""} to the ${p.type} request that followed`,
-  "step-no-reply": (p: { node: string; isLate?: boolean }): string =>
-    `${p.node} does not reply${p.isLate ? " in time" : ""}`,
-  "step-malformed-reply": (p: { node: string }): string => `${p.node} sends a malformed reply`,
-  "step-unusable-reply": (p: { node: string }): string => `${p.node} sends no reply that the client can use`,
+  "step-no-reply": (p: Replier & { isLate?: boolean }): string =>
+    `${p.node} ${p.isClient ? "receives no" : "does not"} reply${p.isLate ? " in time" : ""}`,
+  "step-malformed-reply": (p: Replier): string => `${startReply(p, "sends")} a malformed reply`,
+  "step-unusable-reply": (p: Replier): string => `${startReply(p, "sends")} no reply that the client can use`,
   "step-client-message": (p: Link & { body: BodySummary }): string =>
     `${p.from} sends ${formatBodySummary(p.body)} to ${p.to}`,
   "step-message-to-client": (p: Link & { body: BodySummary }): string =>
@@ -237,7 +244,7 @@ export const STEP_WORDING = {
     `partition starts: ${p.sides.map((side) => side.join(" ")).join(" | ")}`,
   "step-links-cut": (p: { links: readonly CutLinks[] }): string =>
     p.links.length > MAX_LISTED_RECEIVERS
-      ? "partition starts on some links"
+      ? `partition starts on the links ${formatLinkList(p.links)}`
       : `partition starts: ${p.links.map(formatCutLinks).join("; ")}`,
   "step-healed": "partition heals",
   "step-cut-ends": "this partition heals; others follow",
@@ -302,6 +309,10 @@ export const STEP_WORDING = {
     `error ${code}${name === null ? "" : `, ${name}`}${text === null ? "" : `: ${rewordViolation(text)}`}`,
 } as const;
 
+function startReply({ node, isClient }: Replier, verb: string): string {
+  return `${node} ${isClient ? "receives" : verb}`;
+}
+
 /** Conjugates the first word of an operation's name, such as `commit-offsets`. */
 function conjugate(name: string, { isThirdPerson }: Conjugation): string {
   if (!isThirdPerson) return name;
@@ -323,6 +334,20 @@ function formatOtherClients(others: readonly ClientCount[]): string {
 
 function formatCutLinks({ receiver, senders }: CutLinks): string {
   return `${joinWithAnd(senders)} cannot reach ${receiver}`;
+}
+
+/** `n0–n2 and n1→n3`, where the first link is cut in both directions. */
+function formatLinkList(links: readonly CutLinks[]): string {
+  const cuts = new Set<string>();
+  for (const { receiver, senders } of links) {
+    for (const sender of senders) {
+      const isMutual = cuts.delete(`${receiver}→${sender}`);
+      cuts.add(isMutual ? [sender, receiver].sort(compareNodeNames).join("–") : `${sender}→${receiver}`);
+    }
+  }
+  const listed = [...cuts].sort(new Intl.Collator("en", { numeric: true }).compare).slice(0, MAX_LISTED_CUTS);
+  if (cuts.size > listed.length) listed.push(`${cuts.size - listed.length} more`);
+  return joinWithAnd(listed);
 }
 
 function formatBodySummary(body: BodySummary): string {

@@ -1,0 +1,27 @@
+/** What a history without messages can say about an operation. It names clients, and only sometimes servers. */
+import { type Operation, pairCalls, perRun, type Run } from "@gossip-glomers/trace";
+import { findAskedNode } from "../evidence/operations.ts";
+import type { HistoryTerms } from "../wording/params.ts";
+
+/** Jepsen's clients may set `:node` on either entry of a call, so this indexes both. */
+const indexServers = perRun(({ history }) => {
+  const servers = new Map<number, string>();
+  for (const { invocation, completion } of pairCalls(history)) {
+    const server = completion?.server ?? invocation.server;
+    if (server === undefined) continue;
+    servers.set(invocation.index, server);
+    if (completion !== null) servers.set(completion.index, server);
+  }
+  return servers;
+});
+
+/** Returns params for a phrase about `operation`. They are empty if the trace names its node. */
+export function findHistoryTerms(run: Run, operation: Operation): HistoryTerms {
+  if (findAskedNode(run, operation) !== undefined) return {};
+  const server = indexServers(run).get(operation.index);
+  return {
+    isClient: true,
+    ...(server !== undefined && { server }),
+    ...(run.hasImplicitKey && { isKeyless: true }),
+  };
+}
