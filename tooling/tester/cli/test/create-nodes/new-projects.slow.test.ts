@@ -114,7 +114,7 @@ it("the library's bin.ts keeps stdout for messages, although its server prints a
 
 it.skipIf(!hasGo)(
   "the Go template's library supports RPC and the key-value services",
-  { tags: "nightly", timeout: GO_BUILD_TIMEOUT_MS },
+  { timeout: GO_BUILD_TIMEOUT_MS },
   async () => {
     const folder = await runNew(directory, "go-counter", "go", "g-counter");
     copyFileSync(fixture("cas-counter.go"), join(folder, "main.go"));

@@ -5,10 +5,11 @@
  * `faulty-nodes/` under random faults, and verifies every claim against the raw trace. To add a bug, see
  * `faulty-nodes/index.mjs`.
  *
- * By default each node runs with three seeds. `CLAIM_RUNS=10000` spreads that many runs over all nodes, and
- * `CLAIM_PART=3/20` selects the third of twenty equal parts of them.
+ * Each node runs with one seed, and with three in the nightly tier. `CLAIM_RUNS=10000` spreads that many runs
+ * over all nodes, and `CLAIM_PART=3/20` selects the third of twenty equal parts of them.
  */
 
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import type { ValueDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
 import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
 import { judgeRun, selectWorkload, workloadNames } from "@gossip-glomers/engine/data";
@@ -22,7 +23,8 @@ import { faultyNodes } from "./faulty-nodes/index.mjs";
 const CASES = workloadNames.flatMap((workload) =>
   Object.entries(faultyNodes[workload] ?? {}).map(([bug, server]) => ({ workload, bug, server })),
 );
-const RUN_COUNT = Number(process.env.CLAIM_RUNS ?? 3 * CASES.length);
+const DEFAULT_SEEDS = [1, ...includeIfNightly(2, 3)];
+const RUN_COUNT = Number(process.env.CLAIM_RUNS ?? DEFAULT_SEEDS.length * CASES.length);
 const [PART = 1, PART_COUNT = 1] = (process.env.CLAIM_PART ?? "1/1").split("/").map(Number);
 
 /** The seed selects one of these. Only the transactional workloads use it. */

@@ -328,7 +328,7 @@ test("a long report without such a line ends with a pointer to the listing", asy
     source.replace("known.add(item)", "known.has(item)").replace("outbox.clear();", ""),
   );
   expect(out.slice(out.lastIndexOf("✗ 3b"))).toMatch(
-    /Scroll up for the diagram and the code\.\n\n(Hint|Page)/,
+    /Scroll up for the diagram and the code\.\n\nChallenge 3b failed\./,
   );
 });
 

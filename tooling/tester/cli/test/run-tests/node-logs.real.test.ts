@@ -27,7 +27,8 @@ it.each([
   "challenges 1 --module program.mjs --maelstrom-compat",
 ])("node-logs has a node's whole stderr: %s", (command) => {
   const folder = createFolder(FILES);
-  expect(glomers(folder, `${command} --seed 1`).code).toBe(1);
+  // With --verbose, a failure is not shrunk.
+  expect(glomers(folder, `${command} --seed 1 --verbose`).code).toBe(1);
   const log = readFileSync(join(folder, "store/latest/node-logs/n0.log"), "utf8");
   const numbers = log
     .split("\n")
