@@ -194,6 +194,8 @@ test("the new solution passes the recipe's checks", async () => {
   const dependencies = adaptManifest(folder);
   for (const command of listCodeLines(checkStep)) {
     if (command.startsWith("pnpm install")) install(folder, dependencies);
+    // The page suggests this flag for a first try.
+    else if (command.startsWith("./glomers sweep")) await run(`${command} --seeds 3`, workspace);
     else await run(command, workspace);
   }
 });
