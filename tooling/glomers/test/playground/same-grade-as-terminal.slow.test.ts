@@ -1,9 +1,11 @@
 /** The playground and the terminal agree on the runs that both make. */
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { PartTask } from "@gossip-glomers/cli/testing/internals";
 import { Interruption, runPart } from "@gossip-glomers/cli/testing/internals";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import {
   createWorkspace,
   editSolution,
@@ -20,7 +22,7 @@ import {
 import { afterAll, expect, test } from "vitest";
 
 /** The other steps' official tests take many seconds each. */
-const STEP_IDS = ["1", "3a", "3b", "3c", "4"];
+const STEP_IDS = ["1", "3b", ...includeIfNightly("3a", "3c", "4")];
 
 const directory = mkdtempSync(join(tmpdir(), "glomers-test-"));
 afterAll(() => rmSync(directory, { recursive: true }));

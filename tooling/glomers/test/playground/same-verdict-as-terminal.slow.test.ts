@@ -7,6 +7,7 @@ import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { glomers, readStoredText } from "@gossip-glomers/cli/testing/glomers";
 import { exitCode } from "@gossip-glomers/cli/testing/internals";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { runCode } from "@gossip-glomers/playground/testing";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
@@ -63,30 +64,8 @@ const ROWS: readonly Row[] = [
     log: ["log: loaded", "log: n0 has Set(1) { 'n1' } { a: 'b' }"],
   },
   {
-    server: "makes ids of its pid, and prints through process",
-    ...writeIds(
-      'process.stderr.write("log: loaded\\n"); console.info("log: again");',
-      'generate: () => ({ id: process.pid + " " + count++ }),',
-    ),
-    isValid: true,
-    log: ["log: loaded", "log: again"],
-  },
-  {
-    server: "waits, and draws its ids from node:crypto",
-    ...writeIds(
-      'import { randomUUID } from "node:crypto"; import { setTimeout } from "node:timers/promises";',
-      "generate: async () => ({ id: await setTimeout(5, randomUUID()) }),",
-    ),
-    isValid: true,
-  },
-  {
     server: "counts in its module",
     ...writeIds("let total = 0;", `generate: () => ({ id: total++ }), ${CITATION}`),
-    isValid: false,
-  },
-  {
-    server: "counts in globalThis",
-    ...writeIds("globalThis.total ??= 0;", `generate: () => ({ id: globalThis.total++ }), ${CITATION}`),
     isValid: false,
   },
   {
@@ -104,6 +83,52 @@ const ROWS: readonly Row[] = [
       },`,
     ),
     isValid: true,
+  },
+  {
+    server: "overwrites a counter in lin-kv",
+    workload: "g-counter",
+    source: `import { linKv } from "@gossip-glomers/kv-client";
+import { gCounter, type Node } from "@gossip-glomers/protocol";
+export function server(node: Node): void {
+  const kv = linKv<number>(node);
+  node.serve(gCounter, {
+    async add({ delta }) {
+      const old = await kv.readOr("counter", 0);
+      console.log("log: adding");
+      await node.sleep(300);
+      await kv.write("counter", old + delta); ${MARK}
+    },
+    read: async () => ({ value: await kv.readOr("counter", 0) }),
+  });
+}`,
+    isValid: false,
+    log: ["log: adding"],
+  },
+];
+
+/** Further ways to log, to count and to fail, which only the nightly tier compares. */
+const FURTHER_ROWS: readonly Row[] = [
+  {
+    server: "makes ids of its pid, and prints through process",
+    ...writeIds(
+      'process.stderr.write("log: loaded\\n"); console.info("log: again");',
+      'generate: () => ({ id: process.pid + " " + count++ }),',
+    ),
+    isValid: true,
+    log: ["log: loaded", "log: again"],
+  },
+  {
+    server: "waits, and draws its ids from node:crypto",
+    ...writeIds(
+      'import { randomUUID } from "node:crypto"; import { setTimeout } from "node:timers/promises";',
+      "generate: async () => ({ id: await setTimeout(5, randomUUID()) }),",
+    ),
+    isValid: true,
+  },
+  {
+    server: "counts in globalThis",
+    ...writeIds("globalThis.total ??= 0;", `generate: () => ({ id: globalThis.total++ }), ${CITATION}`),
+    isValid: false,
   },
   {
     server: "returns an invalid reply",
@@ -139,26 +164,6 @@ const ROWS: readonly Row[] = [
       'generate: () => ({ id: node.id + " " + count++ }),',
     ),
     isValid: true,
-  },
-  {
-    server: "overwrites a counter in lin-kv",
-    workload: "g-counter",
-    source: `import { linKv } from "@gossip-glomers/kv-client";
-import { gCounter, type Node } from "@gossip-glomers/protocol";
-export function server(node: Node): void {
-  const kv = linKv<number>(node);
-  node.serve(gCounter, {
-    async add({ delta }) {
-      const old = await kv.readOr("counter", 0);
-      console.log("log: adding");
-      await node.sleep(300);
-      await kv.write("counter", old + delta); ${MARK}
-    },
-    read: async () => ({ value: await kv.readOr("counter", 0) }),
-  });
-}`,
-    isValid: false,
-    log: ["log: adding"],
   },
 ];
 
@@ -213,13 +218,16 @@ function findLine(source: string, ending: string): number | null {
   return index < 0 ? null : index + 1;
 }
 
-test.each(ROWS)("the three forms agree on a server that $server", async (row) => {
-  const markedLine = findLine(row.source, MARK);
-  const expected = { isValid: row.isValid, markedLine, log: row.log ?? [] };
-  const inTerminal = { ...expected, citedLine: markedLine ?? findLine(row.source, CITATION) };
-  expect({
-    module: await runInTerminal(row, "server.ts"),
-    bin: await runInTerminal(row, "bin.ts"),
-    playground: await runInPlayground(row),
-  }).toEqual({ module: inTerminal, bin: inTerminal, playground: expected });
-});
+test.each([...ROWS, ...includeIfNightly(...FURTHER_ROWS)])(
+  "the three forms agree on a server that $server",
+  async (row) => {
+    const markedLine = findLine(row.source, MARK);
+    const expected = { isValid: row.isValid, markedLine, log: row.log ?? [] };
+    const inTerminal = { ...expected, citedLine: markedLine ?? findLine(row.source, CITATION) };
+    expect({
+      module: await runInTerminal(row, "server.ts"),
+      bin: await runInTerminal(row, "bin.ts"),
+      playground: await runInPlayground(row),
+    }).toEqual({ module: inTerminal, bin: inTerminal, playground: expected });
+  },
+);

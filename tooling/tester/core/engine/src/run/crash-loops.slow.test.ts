@@ -1,3 +1,4 @@
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { Random, SimulatedNetwork, seconds, VirtualClock } from "@gossip-glomers/simulator";
 import { bodyField, type ExactRecord } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
@@ -93,7 +94,7 @@ test.each(BODIES)(
 );
 
 test.each([
-  { maxAttempts: 1_000, pauseSeconds: 0 },
+  ...includeIfNightly({ maxAttempts: 1_000, pauseSeconds: 0 }),
   { maxAttempts: 300, pauseSeconds: 0.005 },
 ])("loops that give up after $maxAttempts attempts are no storm", async ({ maxAttempts, pauseSeconds }) => {
   const { isStopped, gaveUpAfter } = await retry({

@@ -1,4 +1,5 @@
 /** The storm limit in virtual time, with nodes that put a changing field in each request. */
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { explainStorm } from "@gossip-glomers/diagnostics";
 import {
   type Envelope,
@@ -134,9 +135,11 @@ const sendHeartbeats: Behaviour = (node) => {
 };
 
 describe.each<[string, CreateFields]>([
-  ["the sender's name", (origin) => ({ origin })],
   ["a count", (_sender, hops) => ({ hops })],
-  ["a timestamp", (_sender, _hops, now) => ({ now })],
+  ...includeIfNightly<[string, CreateFields]>(
+    ["the sender's name", (origin) => ({ origin })],
+    ["a timestamp", (_sender, _hops, now) => ({ now })],
+  ),
 ])("with %s in each request,", (_, createFields) => {
   test.each([
     ["forward it for ever", forward],
