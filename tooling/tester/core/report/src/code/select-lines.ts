@@ -49,7 +49,6 @@ import {
   misusesState,
   printsText,
   removesValue,
-  stopsResending,
   writesState,
 } from "./lines.ts";
 import { Links, type Site } from "./links.ts";
@@ -142,11 +141,14 @@ function listRemovals(executions: readonly Execution[]): Site[] {
   );
 }
 
+function findSettlingFact(executions: readonly Execution[]) {
+  const facts = executions.flatMap(({ lines }) => lines.flatMap((line) => line.facts));
+  return facts.find((fact) => fact.kind === "settles");
+}
+
 /** If a line recorded the lost value as delivered, returns the next send to that peer, which lacks the value. */
 function listNextRound(executions: readonly Execution[], folds: FoldCache, links: Links): Site[] {
-  const facts = executions.flatMap(({ lines }) => lines.flatMap((line) => line.facts));
-  const next = facts.find((fact) => fact.kind === "settles")?.nextMessage;
-  const senders = links.listSenders(next ?? -1);
+  const senders = links.listSenders(findSettlingFact(executions)?.nextMessage ?? -1);
   for (const { execution, line } of senders) folds.include(execution, line);
   return senders;
 }
@@ -203,8 +205,8 @@ function deservesMark(line: ExecutedLine, failure: Failure, code: RunCode): bool
   if (printsText(line)) return true;
   if (erasesValue(line) || isStalled(line) || (isAtNamedLines && isNamed(line))) return true;
   if (line.visits.some((visit) => isSameVisit(visit, faultyStep?.visit))) return true;
-  // A send is not at fault if another line kept the node from repeating it.
-  if (code.executions.some(({ lines }) => lines.some(stopsResending))) return false;
+  // A send is not at fault if another line recorded its value as delivered.
+  if (findSettlingFact(code.executions) !== undefined) return false;
   // For an exception without a stack frame, mark the line of the failed call or the error reply.
   const hasThrown = isAtNamedLines || isThrowStatement(quoteSource(code, line));
   const cause = hasThrown ? steps.find(({ isGuilty }) => isGuilty) : faultyStep;

@@ -3,9 +3,10 @@
  * finds the code that set that state. It computes a backward dynamic slice (Korel and Laski, "Dynamic Program
  * Slicing", 1988), visiting each statement once.
  */
-import type { ExecutedLine } from "@gossip-glomers/trace";
+import { type ExecutedLine, isClient } from "@gossip-glomers/trace";
 import type { FoldCache, FoldedExecution } from "./dependences.ts";
 import { mayCarry } from "./extend-path.ts";
+import type { Focus } from "./fold-loops.ts";
 import { getStart, isSetup, keepsValue, toFoldKey } from "./lines.ts";
 import type { Links, Site } from "./links.ts";
 
@@ -35,8 +36,7 @@ export function listSources(
   readers.forEach(enqueueStores);
   for (const { execution, line: store } of queue) {
     if (visited.has(toFoldKey(store)) || isSettled({ execution, line: store })) continue;
-    // A handler that added another value to a collection, and left the missing one in it, is not at fault.
-    if (keepsValue(store) && !mayCarry(execution, folds.focus)) continue;
+    if (addsAnotherValue({ execution, line: store }, folds.focus)) continue;
     const folded = folds.fold(execution, store);
     const visits = folded.lines.filter((line) => toFoldKey(line) === toFoldKey(store));
     // If the missing value was still present after this write, the write is not at fault. Do not trace its
@@ -50,6 +50,12 @@ export function listSources(
     for (const sender of links.listSenders(execution.message ?? -1)) queue.add(sender);
   }
   return sources;
+}
+
+/** Whether a client's request added another value to a collection, and left the missing one in it. */
+function addsAnotherValue({ execution, line }: Site, focus: Focus): boolean {
+  const request = focus.run.messages.get(execution.message ?? -1);
+  return keepsValue(line) && isClient(request?.src ?? "") && !mayCarry(execution, focus);
 }
 
 /** Returns the setup lines that started a timer, if the recording shows that timer running only once. */
