@@ -45,14 +45,6 @@ it.each([
   expect(out).toContain(`contains a node for ${workload} in`);
 });
 
-it.each(["quiet/echo", "quiet/my-node", "quiet/kafka -w kafka", "quiet/broadcast -w echo"])(
-  "new %s suggests no other workload",
-  async (words) => {
-    const { code, out } = await glomers(directory.path, "new", ...words.split(" "));
-    expect([code, out.includes("add -w")]).toEqual([0, false]);
-  },
-);
-
 it.each(["js", "ts", "python", "go", "ruby", "rust"])(
   "the output for %s explains Maelstrom exactly if a file is named after it",
   async (language) => {

@@ -55,7 +55,9 @@ describe.each(NIGHTLY_NODES)("on %s", (node) => {
     async ({ flags, source, scripts, program }) => {
       const cwd = await runNew(createTestDirectory(), "project", "ts", "echo", ...flags);
       appendFileSync(join(cwd, source), RECENT_METHODS);
-      const options = { cwd, env: { ...process.env, PATH: dirname(node) + delimiter + process.env.PATH } };
+      // The project's test would import Vitest if it inherited our VITEST variable.
+      const env = { ...process.env, PATH: dirname(node) + delimiter + process.env.PATH, VITEST: undefined };
+      const options = { cwd, env };
       await run("npm", ["install", "--ignore-scripts", "--no-audit"], options);
       for (const script of scripts) await run("npm", ["run", script], options);
 
