@@ -1,7 +1,7 @@
 /** Classifies the runs of a sweep, and decides which of them are reported. */
 
 import { readReportedMetrics } from "@gossip-glomers/challenges";
-import { getStatus, type RunOutcome, type Workload } from "@gossip-glomers/engine";
+import { getStatus, hasUnfiredFault, type RunOutcome, type Workload } from "@gossip-glomers/engine";
 import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { measureService } from "../run/service.ts";
@@ -31,10 +31,8 @@ export function isMerelyUnavailable(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed" || sweepFailureCause(outcome) !== null) return false;
   const { valid, interrupted, listAnomalies } = outcome.judged;
   if (valid !== "unknown") return !valid;
-  const hasTestedTooLittle = listAnomalies().some(
-    ({ kind }) => kind === "nothing-checked" || kind === "never-ok",
-  );
-  return interrupted === null && hasTestedTooLittle;
+  if (interrupted !== null || hasUnfiredFault(outcome)) return false;
+  return listAnomalies().some(({ kind }) => kind === "nothing-checked" || kind === "never-ok");
 }
 
 export class SweepResults {
