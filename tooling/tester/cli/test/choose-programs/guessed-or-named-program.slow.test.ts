@@ -7,7 +7,7 @@ import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { askWhichProgram } from "../../src/challenges/assign/assign-programs.ts";
 import { describeSolutions } from "../../src/challenges/assign/solutions.ts";
-import { stateVerdict } from "../../src/challenges/print/conclude.ts";
+import { stateVerdict } from "../../src/challenges/print/render-conclusion.ts";
 import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-program-table.ts";
 import { VERDICT_LABELS } from "../../src/challenges/print/render-verdicts.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";

@@ -7,7 +7,7 @@ import { splitShellWords } from "@gossip-glomers/engine";
 import { MAX_FOLDERS } from "@gossip-glomers/host/files/project-files";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { stateVerdict } from "../../src/challenges/print/conclude.ts";
+import { stateVerdict } from "../../src/challenges/print/render-conclusion.ts";
 import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-program-table.ts";
 import { allowProcessRun, glomers, glomersWithEnv } from "../utils/glomers.ts";
 import { expectShown, listVerdicts, toPattern } from "../utils/wording.ts";

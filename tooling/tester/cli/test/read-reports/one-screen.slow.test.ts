@@ -6,7 +6,7 @@ import { type Finding, phrase } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { countRows, createStyle, renderAlsoFound } from "@gossip-glomers/report/terminal";
 import { afterAll, expect, it } from "vitest";
-import { stateVerdict } from "../../src/challenges/print/conclude.ts";
+import { stateVerdict } from "../../src/challenges/print/render-conclusion.ts";
 import {
   createTempDirectory,
   fixture,

@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { join } from "node:path";
 import { type PartSummary, renderParts, renderScreenSummary } from "@gossip-glomers/report/terminal";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { stateVerdict } from "../../src/challenges/print/conclude.ts";
+import { stateVerdict } from "../../src/challenges/print/render-conclusion.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { SIMULATION_NOTE } from "../../src/commands/challenges.ts";
 import {

@@ -7,7 +7,7 @@ import { findPrograms } from "@gossip-glomers/programs/find/discovery/find-progr
 import { languageNames } from "@gossip-glomers/programs/templates";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { identifyProgram } from "../../src/challenges/assign/folder-node.ts";
-import { stateVerdict } from "../../src/challenges/print/conclude.ts";
+import { stateVerdict } from "../../src/challenges/print/render-conclusion.ts";
 import { namePart } from "../../src/challenges/print/render-task.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { BUILD_NOTICE } from "../../src/program/show-build.ts";

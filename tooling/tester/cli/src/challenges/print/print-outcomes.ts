@@ -37,8 +37,9 @@ import { findNextPart, listSharedWords } from "../course/next-step.ts";
 import type { DecidedPart, TimedResult } from "../part-result.ts";
 import { hasStarted, type ProgramOutcome } from "../run/run-programs.ts";
 import { addUnsolvedParts, exitCodeForResults, sortByPart } from "../run/tabulate.ts";
-import { concludeFailure, concludePass, renderAgain } from "./conclude.ts";
+import { concludeFailure, concludePass } from "./conclude.ts";
 import { describePart } from "./describe-part.ts";
+import { renderAgain, renderFailedPart, renderPass } from "./render-conclusion.ts";
 import { type Headline, listNotes, renderHeadlines, renderVerdicts } from "./render-verdicts.ts";
 
 type Options = ChallengesOptions & { readonly seed: number };
@@ -376,10 +377,11 @@ async function conclude(
     // passed.
     if (options.changed) return [];
     const leading = selectLeadingParts(parts, table);
-    const last = leading.at(-1)?.outcome;
-    if (last === undefined || !hasStarted(last) || hasQuestions) return [];
-    const results = leading.filter(({ outcome }) => outcome === last).map(({ result }) => result);
-    return concludePass(last, results, options, parts.length === 1, context);
+    const last = leading.at(-1);
+    if (last === undefined || !hasStarted(last.outcome) || hasQuestions) return [];
+    const passed = leading.filter(({ outcome }) => outcome === last.outcome).map(({ part }) => part);
+    const conclusion = concludePass(last.outcome, passed, last.part, options, context);
+    return renderPass(conclusion, parts.length === 1, context);
   }
   const { result, outcome } = shown;
   // If the user named no parts, their command tests the whole repository. Suggest a command that reruns only
@@ -387,8 +389,8 @@ async function conclude(
   const repeating = options.hasParts ? context : { ...context, ...narrowCommand(result.part, context) };
   if (hasStarted(outcome)) {
     const test = describeOutcome(shown, context);
-    const failure = { result, test, decided: findDecided(shown), isBrief, isExplained, seed, sharedWords };
-    return concludeFailure(outcome.program, failure, repeating);
+    const failure = { result, test, decided: findDecided(shown), isBrief, isExplained, sharedWords };
+    return renderFailedPart(await concludeFailure(outcome.program, failure, repeating), seed, repeating);
   }
   const sentences = [
     `Challenge ${result.part.id} was not tested, because its program did not start as a node.`,
