@@ -18,7 +18,8 @@ export function createSelfTestRunner(workerOptions: WorkerOptions): RunSelfTest<
         onNote() {},
         mutesOutput: true,
       });
-      if (result.run?.crash) throw new Error(result.run.crash.reason);
+      const stopReason = result.run?.stopReason;
+      if (stopReason?.kind === "crash") throw new Error(stopReason.crash.reason);
       return events;
     } finally {
       pool.takeIdleWorker()?.end();

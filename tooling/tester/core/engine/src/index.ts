@@ -8,19 +8,16 @@
 export { GLOBAL_KINDS, simulatedGlobals, simulatedModules } from "@gossip-glomers/simulator";
 export * from "./data.ts";
 export type { Invariants } from "./invariants/invariant.ts";
+export { createCrashedOutcome } from "./run/crash.ts";
 export {
   type CreateEnvironment,
   type Environment,
   inVirtualTime,
   type Server,
 } from "./run/environment.ts";
-export {
-  createCrashedOutcome,
-  judgeRecording,
-  type Recording,
-  recordRun,
-  runAndJudge,
-  streamRun,
-} from "./run/run-and-judge.ts";
+export type { Recording, RunEnding } from "./run/recording.ts";
+export { judgeRecording, recordRun, runAndJudge } from "./run/run-and-judge.ts";
+export { RunMonitor } from "./run/run-monitor.ts";
+export { simulateRun } from "./run/simulate-run.ts";
 export type { SimulationBudget } from "./run/simulation-budget.ts";
 export type { RunConfig } from "./run/simulation-config.ts";

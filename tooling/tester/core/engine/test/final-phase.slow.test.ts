@@ -719,7 +719,7 @@ describe("a type of request that gets errors", () => {
     const end = whole.events.findIndex((event) => laterCopies.has(event));
     const events = whole.events.slice(0, end);
     const config = { options: parseTestArguments(argv), seed: 1 };
-    const { results } = await judgeRecording(config, { events, crash: null, stopReason: null });
+    const { results } = await judgeRecording(config, { events, stopReason: null });
     expect(results["valid?"]).toBe(true);
   });
 

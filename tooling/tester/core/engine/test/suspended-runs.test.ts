@@ -3,8 +3,8 @@
 import { echo, type Node } from "@gossip-glomers/protocol";
 import { type MachineLoad, NS_PER_SECOND, type TraceEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
-import { inVirtualTime, parseTestArguments } from "../src/index.ts";
-import { judgeRecording, recordRun } from "../src/run/run-and-judge.ts";
+import { getStatus, inVirtualTime, parseTestArguments } from "../src/index.ts";
+import { judgeRecording, recordRun, runAndJudge } from "../src/run/run-and-judge.ts";
 
 const options = parseTestArguments(
   "-w echo --module any --node-count 1 --time-limit 3 --availability total".split(" "),
@@ -60,11 +60,18 @@ test.each([
   expect((await judge(correct, 40_000, [exit])).status).toBe(status);
 });
 
-test("a setup that timed out is no crash", async () => {
-  const crash = { reason: "n0 did not reply to init", isNodesFault: false, hasSetupFailed: true };
-  const config = { options, seed: 1, machineLoad: () => createLoad(40_000) };
-  const outcome = await judgeRecording(config, { events: [], crash, stopReason: null });
-  expect(outcome).toMatchObject({ judged: { status: "unknown" } });
+test.each([
+  [900, "crashed"],
+  [40_000, "unknown"],
+])("after a stall of %d ms, a setup that timed out leaves the run %s", async (stallMs, status) => {
+  const environment = inVirtualTime((node) => node.onInit(() => new Promise(() => {})));
+  const outcome = await runAndJudge({
+    options,
+    seed: 1,
+    environment,
+    machineLoad: () => createLoad(stallMs),
+  });
+  expect(getStatus(outcome)).toBe(status);
 });
 
 test.each([

@@ -7,10 +7,9 @@
  */
 import { examineRun, getOfficialOptions, type Part, type PlannedRun } from "@gossip-glomers/challenges";
 import { hasMalformedReply } from "@gossip-glomers/checkers";
-import { runOptions, type TestOptions, withoutOptions } from "@gossip-glomers/engine";
+import { RunMonitor, runOptions, type TestOptions, withoutOptions } from "@gossip-glomers/engine";
 import { type NodeFault, readFailedAssertion, type TraceEvent } from "@gossip-glomers/trace";
 import type { UnsavedRun } from "../run/run-and-store.ts";
-import type { RunMonitor } from "../run/run-monitor.ts";
 import type { Executor, StartOptions } from "./create-executor.ts";
 
 /** Omits data races, because testing continues after a race, to look for a wrong result. */
@@ -23,14 +22,13 @@ const DECISIVE_FAULTS: ReadonlySet<NodeFault["fault"]> = new Set([
 ]);
 
 /** Stops a run at the first mistake, unless the clients were about to stop anyway. */
-class MistakeMonitor implements RunMonitor {
-  readonly #controller = new AbortController();
+class MistakeMonitor extends RunMonitor {
   readonly #timeLimitSeconds: number;
-  readonly signal: AbortSignal = this.#controller.signal;
   /** The shortest time limit that includes the mistake. Null unless this monitor has stopped the run. */
   shorterLimitSeconds: number | null = null;
 
   constructor(timeLimitSeconds: number) {
+    super();
     this.#timeLimitSeconds = timeLimitSeconds;
   }
 
@@ -39,7 +37,7 @@ class MistakeMonitor implements RunMonitor {
     const limitSeconds = Math.floor(event.at / 1e9) + 1;
     if (limitSeconds >= this.#timeLimitSeconds) return;
     this.shorterLimitSeconds = limitSeconds;
-    this.#controller.abort("stopped at a node's mistake");
+    this.stopRun({ kind: "node failure", text: "stopped at a node's mistake" });
   }
 }
 

@@ -1,6 +1,6 @@
 /** Ends a run at the first crash, for runs whose only purpose is to check for one. */
+import { RunMonitor } from "@gossip-glomers/engine";
 import { hasTimedOut, type TraceEvent } from "@gossip-glomers/trace";
-import type { RunMonitor } from "./run-monitor.ts";
 
 /**
  * During setup, we repeatedly check for an idle CPU core. After this many idle samples (about 2 s), the nodes
@@ -10,13 +10,6 @@ import type { RunMonitor } from "./run-monitor.ts";
 const MAX_IDLE_SAMPLES_IN_SETUP = 10;
 
 const STALLED_SETUP = "stopped because a node did not start";
-
-/** Stops a run when a node exits, does not start, or falls silent. */
-export interface CrashWatch extends RunMonitor {
-  /** Whether the run was aborted because a node did not start despite an idle core. */
-  hasSetupStalled(): boolean;
-  stop(): void;
-}
 
 /** By default, only a node's exit ends the run. */
 interface CrashWatchOptions {
@@ -29,30 +22,44 @@ interface CrashWatchOptions {
   readonly endsAtTimeout?: boolean;
 }
 
-export function watchForCrash({ hasIdleCore, endsAtTimeout = false }: CrashWatchOptions = {}): CrashWatch {
-  const controller = new AbortController();
-  let isInSetup = true;
+export function watchForCrash(options: CrashWatchOptions = {}): CrashWatch {
+  return new CrashWatch(options);
+}
 
-  async function watchSetup(takeSample: () => Promise<boolean>): Promise<void> {
+/** Stops a run when a node exits, does not start, or falls silent. */
+class CrashWatch extends RunMonitor {
+  readonly #endsAtTimeout: boolean;
+  #isInSetup = true;
+
+  constructor({ hasIdleCore, endsAtTimeout = false }: CrashWatchOptions) {
+    super();
+    this.#endsAtTimeout = endsAtTimeout;
+    if (hasIdleCore !== undefined) void this.#watchSetup(hasIdleCore);
+  }
+
+  write(event: TraceEvent): void {
+    if (event.kind === "op") this.#isInSetup = false;
+    if (this.#endsAtTimeout && event.kind === "op" && hasTimedOut(event))
+      this.stopRun({ kind: "node failure", text: "stopped because a node did not reply" });
+    if ("fault" in event && event.fault.fault === "exited")
+      this.stopRun({ kind: "node failure", text: "stopped because a node exited" });
+  }
+
+  /** Whether the run was stopped because a node did not start despite an idle core. */
+  hasSetupStalled(): boolean {
+    return this.stopReason?.text === STALLED_SETUP;
+  }
+
+  /** Stops sampling the CPU. Call it when the run has ended. */
+  readonly stop = (): void => {
+    this.#isInSetup = false;
+  };
+
+  async #watchSetup(takeSample: () => Promise<boolean>): Promise<void> {
     let idleSamples = 0;
-    while (isInSetup && idleSamples < MAX_IDLE_SAMPLES_IN_SETUP) {
+    while (this.#isInSetup && idleSamples < MAX_IDLE_SAMPLES_IN_SETUP) {
       if (await takeSample()) idleSamples += 1;
     }
-    if (isInSetup) controller.abort(STALLED_SETUP);
+    if (this.#isInSetup) this.stopRun({ kind: "node failure", text: STALLED_SETUP });
   }
-
-  function write(event: TraceEvent): void {
-    if (event.kind === "op") isInSetup = false;
-    if (endsAtTimeout && event.kind === "op" && hasTimedOut(event))
-      controller.abort("stopped because a node did not reply");
-    if ("fault" in event && event.fault.fault === "exited") controller.abort("stopped because a node exited");
-  }
-
-  function stop(): void {
-    isInSetup = false;
-  }
-
-  if (hasIdleCore !== undefined) void watchSetup(hasIdleCore);
-  const { signal } = controller;
-  return { signal, write, stop, hasSetupStalled: () => signal.reason === STALLED_SETUP };
 }

@@ -23,8 +23,9 @@ import type {
  */
 export type WorkerRunConfig = Omit<BaseRunConfig, "ready" | "scheduler">;
 
+/** Simulates one run on a worker, and judges it in this thread. */
 export async function runOnWorker(subject: ResolvedModule, config: WorkerRunConfig): Promise<Execution> {
-  const { run } = await perform(subject, createRunJob("run", subject, config), config);
+  const { run } = await performAndJudge(subject, createRunJob("run", subject, config), config);
   if (run === null) throw new Error("runOnWorker: the worker has sent no run");
   return run;
 }
@@ -37,7 +38,7 @@ export async function screenInWorker(
   subject: ResolvedModule,
   config: WorkerRunConfig,
 ): Promise<Execution | PassedRun> {
-  const { run, passed } = await perform(subject, createRunJob("screen", subject, config), config);
+  const { run, passed } = await performAndJudge(subject, createRunJob("screen", subject, config), config);
   const result = passed ?? run;
   if (result === null) throw new Error("screenInWorker: the worker has sent no run");
   return result;
@@ -59,7 +60,7 @@ export async function exploreInWorker(
     mayShareState: subject.runtime.mayShareState,
     omitsSourceLines: config.omitsSourceLines === true,
   };
-  const { run, exploration } = await perform(subject, job, config, (progress) => {
+  const { run, exploration } = await performAndJudge(subject, job, config, (progress) => {
     latest = progress;
     onProgress(progress);
   });
@@ -92,7 +93,8 @@ function createRunJob(kind: "run" | "screen", { runtime }: ResolvedModule, confi
   };
 }
 
-async function perform(
+/** Gives a job to a worker, collects the events that it sends, and judges them in this thread. */
+async function performAndJudge(
   { pool, runtime }: ResolvedModule,
   job: Job,
   config: WorkerRunConfig,
@@ -113,11 +115,11 @@ async function perform(
   };
   const result = await pool.perform<JobNote, JobSummary>(job, listener, config.signal);
   if (result.run === null) return { ...result.summary, run: null };
-  const { options, seed, crash, files, ioReach = "none", stopReason, wallClockDay } = result.run;
+  const { options, seed, files, ioReach = "none", stopReason, wallClockDay } = result.run;
   const { mayShareState } = runtime;
   const outcome = await judgeRecording(
     { ...config, options, seed, mayShareState },
-    { events, crash, stopReason, wallClockDay },
+    { events, stopReason, wallClockDay },
   );
   const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
   const run = { outcome, machineLoad: null, files: isValid ? [] : files, ioReach };

@@ -23,7 +23,7 @@ export async function createFailure(failure: Failure): Promise<[Part, ExaminedAt
   const part = PARTS.find(({ id }) => id === "3c");
   const planned = part && planRuns(part, { hasProcessRun: true }).find(({ name }) => name === run);
   const options = parseTestArguments(["-w", "echo", "--bin", "node", "--node-count", "2"]);
-  const empty = await judgeRecording({ options, seed: 1 }, { events: [], crash: null, stopReason: null });
+  const empty = await judgeRecording({ options, seed: 1 }, { events: [], stopReason: null });
   if (part === undefined || planned === undefined || empty.kind === "crashed")
     throw new Error(`3c has no ${run} run`);
 

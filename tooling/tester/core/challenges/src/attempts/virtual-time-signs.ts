@@ -51,7 +51,7 @@ export async function readVirtualTimeSigns(
 
 /** Whether the partial trace of a stopped run already proves a bug. */
 async function showsBug({ options, seed, outcome: { events } }: ExaminedAttempt["run"]): Promise<boolean> {
-  const recording = { events, crash: null, stopReason: "stopped for its budget" };
-  const outcome = await judgeRecording({ options, seed }, recording);
+  const stopReason = { kind: "limit", text: "stopped for its budget" } as const;
+  const outcome = await judgeRecording({ options, seed }, { events, stopReason });
   return outcome.kind === "judged" && outcome.judged.listAnomalies().some(provesBug);
 }

@@ -105,7 +105,10 @@ async function run(behaviour: Behaviour, { durationSeconds = 5, isPartitioned = 
   );
   limit.close();
   const oldestHeld = Math.min(clock.now(), ...sentAt.values());
-  return { stopReason: limit.stopReason, longestDelay: Math.max(longestDelay, clock.now() - oldestHeld) };
+  return {
+    stopReason: limit.stopReason?.text ?? null,
+    longestDelay: Math.max(longestDelay, clock.now() - oldestHeld),
+  };
 }
 
 /** n0 starts the exchange. */

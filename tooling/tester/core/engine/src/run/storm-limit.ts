@@ -25,13 +25,13 @@ import {
   type Nanoseconds,
   type SendEvent,
   type TraceEvent,
-  type TraceSink,
 } from "@gossip-glomers/trace";
 import { DEFAULT_HOP_MS, MAX_FAST_LATENCY_MS } from "../options/test-options.ts";
 import { CrashLoops } from "./crash-loops.ts";
 import { LoopTracker } from "./loop-tracker.ts";
 import { Polls, printWithoutIds } from "./polls.ts";
 import { RepeatGate } from "./repeat-gate.ts";
+import { RunMonitor } from "./run-monitor.ts";
 
 /** With their deliveries and logs, this many messages take several hundred megabytes. */
 const MAX_MESSAGES = 500_000;
@@ -105,8 +105,7 @@ class Repeats {
   }
 }
 
-export class StormLimit implements TraceSink {
-  readonly #controller = new AbortController();
+export class StormLimit extends RunMonitor {
   readonly #nodeCount: number;
   readonly #isRealTime: boolean;
   readonly #hasJitter: boolean;
@@ -154,6 +153,7 @@ export class StormLimit implements TraceSink {
   #repeatsBetweenNodes = new Repeats();
 
   constructor({ nodeCount, latencyMs, isRealTime, hasJitter = false }: Network) {
+    super();
     this.#hasJitter = hasJitter;
     this.#isRealTime = isRealTime;
     this.#nodeCount = nodeCount;
@@ -173,27 +173,14 @@ export class StormLimit implements TraceSink {
     });
   }
 
-  get signal(): AbortSignal {
-    return this.#controller.signal;
-  }
-
-  /** Why the run was stopped, or null. The text completes the sentence "the run was …". */
-  get stopReason(): string | null {
-    return this.signal.aborted ? String(this.signal.reason) : null;
-  }
-
   /** Whether the repeats so far suggest a storm that has not yet been stopped. */
   get isStormRising(): boolean {
     return this.#isBurstOverLimit || this.#circulating > this.#messages / 2;
   }
 
-  /** Whether the circulation experiment held back messages without finding a storm. */
+  /** Whether the circulation experiment held back messages. */
   get hasDelayedMessages(): boolean {
-    return this.#gate?.hasHeldMessages === true && !this.signal.aborted;
-  }
-
-  stop(reason: string): void {
-    this.#controller.abort(reason);
+    return this.#gate?.hasHeldMessages === true;
   }
 
   /**
@@ -310,12 +297,12 @@ export class StormLimit implements TraceSink {
   }
 
   #stopStorm(): void {
-    this.stop(`stopped by a storm of ${this.#messages} messages`);
+    this.stopRun({ kind: "storm", text: `stopped by a storm of ${this.#messages} messages` });
   }
 
   #stopBurst(): void {
     const pace = this.#lastSentAt === this.#burstStart ? "at one instant" : "without a pause";
-    this.stop(`stopped by a storm of ${this.#messagesInBurst} messages ${pace}`);
+    this.stopRun({ kind: "storm", text: `stopped by a storm of ${this.#messagesInBurst} messages ${pace}` });
   }
 
   /**

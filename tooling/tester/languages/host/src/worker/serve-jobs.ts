@@ -14,7 +14,7 @@ import {
   type Recording,
   type RunConfig,
   recordRun,
-  streamRun,
+  simulateRun,
   WorkloadError,
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/trace";
@@ -142,7 +142,7 @@ function simulate(config: SimulationConfig, recordedNodes?: CreateNodes): Promis
     unsentEvents.push(event);
     config.trace?.write(event);
   };
-  return runOnWorker({ ...config, trace: { write } }, recordRun, recordedNodes);
+  return runLoadedProgram({ ...config, trace: { write } }, recordRun, recordedNodes);
 }
 
 function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
@@ -154,7 +154,7 @@ function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
     waitForMainThread();
   };
   const listEvents = () => [...sentBatches.flatMap(decodeBatch), ...unsentEvents];
-  return runOnWorker({ ...config, trace: { write } }, (runConfig) => streamRun(runConfig, listEvents));
+  return runLoadedProgram({ ...config, trace: { write } }, (runConfig) => simulateRun(runConfig, listEvents));
 }
 
 async function streamUntilRealIo(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
@@ -165,16 +165,17 @@ async function streamUntilRealIo(config: Omit<SimulationConfig, "trace">): Promi
   const run = await stream({ ...config, signal }).finally(watch.stop);
   const realTimeNeed = watch.getNeed();
   if (realTimeNeed === undefined) return run;
-  return { ...run, crash: { reason: realTimeNeed.reason, isNodesFault: false, realTimeNeed } };
+  const crash = { reason: realTimeNeed.reason, isNodesFault: false, realTimeNeed };
+  return { ...run, stopReason: { kind: "crash", crash } };
 }
 
 /** Calls `run` with nodes that execute the loaded program. Reports the nodes' progress to the watchdog. */
-async function runOnWorker<End>(
+async function runLoadedProgram<End>(
   config: SimulationConfig,
   run: (config: RunConfig) => Promise<End>,
   recordedNodes?: CreateNodes,
 ): Promise<End & TestCase & Pick<RunEnd, "files" | "ioReach">> {
-  if (loaded === null) throw new Error("runOnWorker: the worker has no program");
+  if (loaded === null) throw new Error("runLoadedProgram: the worker has no program");
   const { options, seed } = config;
   const { status }: WorkerData = workerData;
   const nodeIndexes = new Map(options.nodes.map((node, index) => [node, index]));
@@ -306,9 +307,9 @@ async function record(config: SimulationConfig, request: RecordingRequest): Prom
 }
 
 function endRun(run: RunEnd): RunEnd {
-  const { options, seed, crash, files, ioReach = "none", stopReason, wallClockDay } = run;
+  const { options, seed, files, ioReach = "none", stopReason, wallClockDay } = run;
   sendEvents();
-  return encodeTestCase({ options, seed, crash, files, ioReach, stopReason, wallClockDay });
+  return encodeTestCase({ options, seed, files, ioReach, stopReason, wallClockDay });
 }
 
 /**

@@ -202,7 +202,9 @@ export class SimulationWorker {
       // a real-time run.
       const realTimeNeed = resultOrCause.kind === "run" ? TOO_SLOW : undefined;
       const crash = { reason, isNodesFault: true, hasExceededLimit: true, realTimeNeed };
-      return { run: { options: job.options, seed: job.seed, crash, files: [], stopReason: null } };
+      return {
+        run: { options: job.options, seed: job.seed, files: [], stopReason: { kind: "crash", crash } },
+      };
     } finally {
       signal?.removeEventListener("abort", abort);
       this.#thread.off("message", listener);

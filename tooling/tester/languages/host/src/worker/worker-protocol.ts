@@ -1,7 +1,7 @@
 /** The messages between the main thread and a worker. Everything here survives `structuredClone`. */
 
 import type { MessagePort } from "node:worker_threads";
-import type { Recording, RunConfig } from "@gossip-glomers/engine";
+import type { RunConfig, RunEnding } from "@gossip-glomers/engine";
 import { type Datum, printEdn, readEdn, type SavedFile } from "@gossip-glomers/trace";
 import type { LoadableProgram } from "../loadable-program.ts";
 import type { IoReach } from "../simulation/io-reach.ts";
@@ -59,7 +59,7 @@ export type Request<Job = TestCase, Program = LoadableProgram> =
   | { readonly kind: "abort"; readonly reason: string };
 
 /** A finished run, without its events. The worker has already sent those. */
-export interface RunEnd extends TestCase, Omit<Recording, "events"> {
+export interface RunEnd extends TestCase, RunEnding {
   readonly files: readonly SavedFile[];
   /** Absent if the run was ended from outside. */
   readonly ioReach?: IoReach;

@@ -20,5 +20,6 @@ export async function startTrial(pool: WorkerPool): Promise<Trial> {
     if (event.kind === "fault") faults.push(event.fault);
   }
   const { run } = await pool.perform(job, { onEvent, onNote() {}, mutesOutput: true });
-  return { hasStarted: !run?.crash, realTimeNeed: run?.crash?.realTimeNeed, faults };
+  const crash = run?.stopReason?.kind === "crash" ? run.stopReason.crash : null;
+  return { hasStarted: crash === null, realTimeNeed: crash?.realTimeNeed, faults };
 }
