@@ -89,7 +89,7 @@ function renderRegularities(
     return summarizeUnanswered(label, rows.filter(isUnanswered), style);
   }
   const shown = rows.slice(0, MAX_ROWS);
-  const cells = shown.map(listConversationCells);
+  const cells = shown.map((row) => listConversationCells(row));
   // Columns of zeros are left out, so that the table fits a narrow terminal.
   const isShown = (_: unknown, column: number): boolean =>
     cells.some((row) => row[column]?.isEmpty === false);
