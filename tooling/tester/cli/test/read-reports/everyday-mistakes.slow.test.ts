@@ -74,6 +74,21 @@ test("a print before the input is parsed is marked, and the reply is not listed"
   expect(out).not.toContain("JSON.stringify");
 });
 
+test.skipIf(!hasPython)("a Python print is marked, although a later line flushes it", async () => {
+  const print = 'print("got", len(line), "characters")';
+  const source = [
+    "import json, sys",
+    "for line in sys.stdin:",
+    `    ${print}`,
+    "    message = json.loads(line)",
+    '    body = message["body"]',
+    '    reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], "echo": body.get("echo")}',
+    '    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)',
+  ];
+  const { marked } = await fail(source.join("\n"), ONE_ECHO, "node.py");
+  expect(marked).toEqual([print]);
+});
+
 /** Returns a node whose hub, n0, sends each peer's queue in turn, and waits for each reply. */
 function createHub(dequeue: string): string {
   return `import { broadcast, message } from "@gossip-glomers/protocol";

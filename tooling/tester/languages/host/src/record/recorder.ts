@@ -46,7 +46,7 @@ export interface ProcessObserver {
   /** Called while the process writes `line` to its log. */
   noteLog?(line: string): void;
   /** Called while the process writes a line to stdout that is not JSON. */
-  noteText?(): void;
+  noteText?(text: string): void;
 }
 
 /** The time from a value's arrival at a node until the node sent it on in `message`. */
@@ -139,7 +139,7 @@ export class Recorder {
       if (draft !== undefined) draft.lateReplyOrder ??= this.#records.lineCount;
     }
     if (event.kind === "fault" && event.fault.fault === "not-json")
-      this.#processes.get(event.node)?.noteText?.();
+      this.#processes.get(event.node)?.noteText?.(event.fault.line);
     if (event.kind === "log") this.#processes.get(event.node)?.noteLog?.(event.line);
     if (event.kind !== "send") return;
     if (typeOf(event) === "init_ok") this.#logs.get(senderOf(event))?.waits.noteInitialized();

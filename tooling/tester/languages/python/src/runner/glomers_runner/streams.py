@@ -5,10 +5,11 @@ from __future__ import annotations
 import builtins
 import io
 import os
+import re
 import sys
 from typing import Any, Callable
 
-from . import descriptors, scheduler
+from . import channel, descriptors, scheduler, settings, sources
 from .descriptors import STDERR_FD, STDIN_FD, STDOUT_FD
 from .patches import replace, replace_builtins
 
@@ -22,6 +23,10 @@ FDS_BY_PATH = {
     for fd, name in NAMES.items()
     for path in (f"/dev/{name}", f"/dev/fd/{fd}", f"/proc/self/fd/{fd}")
 }
+#: How a message begins. `json.dump` writes the opening brace by itself.
+MESSAGE_START = re.compile(r'\s*\{\s*("|$)')
+#: This much of a line is enough to recognise it in a fault.
+MAX_REPORTED_CHARS = 80
 
 _real_open: Callable[..., Any] = io.open
 #: The thread that is within a read of stdin.
@@ -68,6 +73,25 @@ class UnbufferedStdout(Raw):
         is_within_line = count > 0 and bytes(buffer[-1:]) != b"\n"
         if is_within_line and scheduler.current.busy_loop is None:
             scheduler.let_others_run(WRITE_NS)
+        return count
+
+
+class RecordedStdout(io.TextIOWrapper):
+    """Tells the recorder which statement began a line that is no message.
+
+    The simulator sees that line only after a flush, when another statement is running.
+    """
+
+    _is_within_line = False
+
+    def write(self, text: str, /) -> int:
+        count = super().write(text)
+        if not self._is_within_line and text.strip() and not MESSAGE_START.match(text):
+            stack = sources.encode_stack(sources.list_own_positions(sys._getframe(1)))
+            start = text[:MAX_REPORTED_CHARS].strip().splitlines()[0]
+            channel.emit("text", scheduler.current.strand.number, stack, start)
+        if text:
+            self._is_within_line = not text.endswith("\n")
         return count
 
 
@@ -119,6 +143,8 @@ def _open_stream(
     if "b" in mode:
         return stream
     wrapper = TextReader if fd == STDIN_FD else io.TextIOWrapper
+    if fd == STDOUT_FD and settings.IS_RECORDING:
+        wrapper = RecordedStdout
     text = wrapper(
         stream, encoding, errors, newline, line_buffering=buffering == 1, write_through=buffering == 0
     )
