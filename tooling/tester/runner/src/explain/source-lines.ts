@@ -18,6 +18,12 @@ import { vary } from "../run/test.ts";
  */
 const MAX_SMALL_RUN_EVENTS = 2_000;
 
+/**
+ * A warning gets source lines only for messages among this many events. A later one would need a replay of most
+ * of a large run, which more than doubles the time of a pass.
+ */
+const MAX_EVENTS_FOR_WARNINGS = 50_000;
+
 export interface SourceLineOptions {
   /** The limits that stopped the run, if any. The repeat must stop at the same place. */
   readonly limits?: Pick<RunControls, "maxMessages" | "budget">;
@@ -36,7 +42,11 @@ export async function withSourceLines(
   if (cited === undefined && !mayCiteLines(outcome)) return run;
   const controls = { ...limits, signal, again, omitsSourceLines: false, mutesOutput: true };
   if (cited !== "any message" && outcome.kind === "judged" && !needsAllLines(outcome)) {
-    const maxEvents = countCitedEvents(outcome.judged.run, [...(cited ?? []), ...outcome.judged.findings]);
+    const { run: traced, findings, status } = outcome.judged;
+    const maxEvents = Math.max(
+      countCitedEvents(traced, cited ?? []),
+      countCitedEvents(traced, findings, status === "valid" ? MAX_EVENTS_FOR_WARNINGS : undefined),
+    );
     if (maxEvents === 0) return run;
     const partial = await execute(vary(run, {}), { ...controls, maxEvents });
     const start = partial.outcome.events.slice(0, maxEvents);
@@ -73,11 +83,11 @@ function needsAllLines(outcome: RunOutcome): boolean {
   return [...run.logs.values()].some((logs) => logs.some(({ thrown }) => thrown !== undefined));
 }
 
-/** Counts the events up to and including the last message that the findings cite. */
-function countCitedEvents(run: Run, findings: readonly Finding[]): number {
+/** Counts the events up to and including the last message that the findings cite among the first `limit`. */
+function countCitedEvents(run: Run, findings: readonly Finding[], limit: number = run.events.length): number {
   const steps = findings.flatMap(({ story }) => story.steps);
   const cited = new Set(steps.map((step) => findLabelledMessage(run, step)));
-  return run.events.findLastIndex((event) => event.kind === "send" && cited.has(event)) + 1;
+  return run.events.slice(0, limit).findLastIndex((event) => event.kind === "send" && cited.has(event)) + 1;
 }
 
 /**

@@ -5,6 +5,7 @@
  * acknowledged write cannot end up empty.
  */
 import {
+  type Call,
   type Datum,
   followCalls,
   itemsOf,
@@ -73,6 +74,7 @@ function indexMainWrites(history: readonly Operation[]): ReadonlyMap<Identity, C
 export function findDivergedKeys(history: readonly Operation[]): readonly Divergence[] {
   const firstReads = new Map<Identity, CompletedCall & Step>();
   const divergences = new Map<Identity, Divergence>();
+  const getWriters = lazily(() => indexWriters(history));
   for (const call of listFirstReads(history)) {
     for (const step of listSteps(call.completion, "read")) {
       const identity = identityOf(step.key);
@@ -81,9 +83,9 @@ export function findDivergedKeys(history: readonly Operation[]): readonly Diverg
       if (divergences.has(identity) || isSameDatum(elementsOf(first.value), elementsOf(read.value))) continue;
       divergences.set(identity, {
         key: step.key,
-        // Lazy, because finding the writes scans the history, and a report shows only a few divergences.
+        // Lazy, because indexing the writes scans the history, and only a report needs them.
         get reads() {
-          return [withWrite(history, first), withWrite(history, read)] as const;
+          return [withWrite(getWriters(), first), withWrite(getWriters(), read)] as const;
         },
       });
     }
@@ -104,10 +106,19 @@ function listFirstReads(history: readonly Operation[]): Iterable<CompletedCall> 
   return reads.values();
 }
 
-function withWrite(history: readonly Operation[], read: CompletedCall & Step): ReplicaRead {
-  const latest = elementsOf(read.value).at(-1);
-  const isSource = ({ key, value }: Step) => isSameDatum(key, read.key) && isSameDatum(value, latest);
-  const call = pairCalls(history).find(({ invocation }) => listSteps(invocation, "write").some(isSource));
+/** Maps each pair of a key and a value to the first transaction that wrote it. */
+function indexWriters(history: readonly Operation[]): ReadonlyMap<Identity, Call> {
+  const writers = new Map<Identity, Call>();
+  for (const call of pairCalls(history)) {
+    for (const { key, value } of listSteps(call.invocation, "write"))
+      writers.getOrInsert(identityOf([key, value]), call);
+  }
+  return writers;
+}
+
+function withWrite(writers: ReadonlyMap<Identity, Call>, read: CompletedCall & Step): ReplicaRead {
+  const latest = elementsOf(read.value).at(-1) ?? null;
+  const call = writers.get(identityOf([read.key, latest]));
   const write = call?.completion ? { invocation: call.invocation, completion: call.completion } : undefined;
   return { ...read, write };
 }

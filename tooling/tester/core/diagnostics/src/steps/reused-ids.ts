@@ -8,6 +8,7 @@ import {
   isClient,
   Journal,
   listCrashes,
+  perRun,
   type Run,
   type SendEvent,
   senderOf,
@@ -42,12 +43,16 @@ export function findMistakableReply(run: Run, request: SendEvent): SendEvent | u
     .find((reply) => reply.id > request.id && (own === undefined || identify(reply) !== identify(own)));
 }
 
+/** Holds each sender's messages by `msg_id`, because a page asks about every message of every case. */
+const getIndexes = perRun(() => new Map<string, ReadonlyMap<unknown, readonly SendEvent[]>>());
+
 function listRequestsWithSameId(run: Run, request: SendEvent): readonly SendEvent[] {
   const journal = Journal.of(run);
-  return journal
-    .sentBy(senderOf(request))
-    .filter((other) => bodyField(other, "msg_id") === bodyField(request, "msg_id"))
-    .filter((other) => journal.isRequest(other) && !hasRestartedBetween(run, request, other));
+  const messagesById = getIndexes(run).getOrInsertComputed(senderOf(request), (sender) =>
+    Map.groupBy(journal.sentBy(sender), (message) => bodyField(message, "msg_id")),
+  );
+  const candidates = messagesById.get(bodyField(request, "msg_id")) ?? [];
+  return candidates.filter((other) => journal.isRequest(other) && !hasRestartedBetween(run, request, other));
 }
 
 function identify(message: SendEvent): string {

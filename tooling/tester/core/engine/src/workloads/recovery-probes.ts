@@ -8,7 +8,7 @@
 import { isSameDatum } from "@gossip-glomers/checkers";
 import { echo, type Json, linKvWorkload, message, RpcError, uniqueIds } from "@gossip-glomers/protocol";
 import type { RecoveryProbe } from "@gossip-glomers/simulator/workloads";
-import { itemsOf } from "@gossip-glomers/trace";
+import { itemsOf, type Operation } from "@gossip-glomers/trace";
 import { splitIntoChunks } from "./final-phase.ts";
 import { listMainKeys } from "./final-transactions.ts";
 
@@ -43,11 +43,17 @@ export const probeLinKv: RecoveryProbe = async (askAll, history) => {
 };
 
 /**
+ * Replicas that never agree are probed until the recovery ends. Probes start after the main phase, so the keys stay
+ * the same, and one scan of the history is enough.
+ */
+const keysByHistory = new WeakMap<readonly Operation[], readonly number[]>();
+
+/**
  * All nodes must agree on every key. We check the newest keys first, because they are the likeliest to
  * differ.
  */
 export const probeTransactions: RecoveryProbe = async (askAll, history) => {
-  const keys = listMainKeys(history).map(Number).reverse();
+  const keys = keysByHistory.getOrInsertComputed(history, () => listMainKeys(history).map(Number).reverse());
   for (const chunk of splitIntoChunks(keys, KEYS_PER_TRANSACTION)) {
     const txn = chunk.map((key) => ["r", key, null] as const);
     const reads = await askAll(async ({ call }) => (await call(transaction, { txn })).reply.txn);
