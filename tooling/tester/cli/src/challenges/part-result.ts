@@ -1,5 +1,5 @@
 /** A part's verdict and report. Must be JSON-serializable, because a child process may send it. */
-import type { Verdict } from "@gossip-glomers/challenges";
+import type { Condition, Verdict } from "@gossip-glomers/challenges";
 import type { Headline } from "@gossip-glomers/report";
 import type { MovedRun } from "@gossip-glomers/report/terminal";
 import type { Result } from "@gossip-glomers/runner/result/result";
@@ -38,6 +38,8 @@ export interface Report extends Result {
   readonly reminder?: readonly string[];
   /** Says how a failed extra test differs from the official one, and quotes the broken condition. May be empty. */
   readonly basis: string;
+  /** The condition that the headline breaks. Null or omitted if it breaks none by itself. */
+  readonly condition?: Condition | null;
   /** Whether the explanation omits the fix, so that only the challenge's hints reveal it. */
   readonly withholdsRemedy?: boolean;
   /** The simulated date to show in the conclusion, if a node read the wall clock. */

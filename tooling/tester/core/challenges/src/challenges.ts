@@ -56,8 +56,6 @@ export interface Part {
   readonly conditions: readonly Condition[];
   /** The official limits. Empty if a valid run is enough, and null if the challenge is not an official one. */
   readonly limit: readonly Requirement[] | null;
-  /** Set if this part inherits its conditions from an earlier part's web page. Holds the earlier part's id. */
-  readonly buildsOn?: string;
   /** This project's targets. */
   readonly targets: readonly Requirement[];
 }
@@ -168,7 +166,6 @@ export const PARTS: readonly Part[] = [
     args: OFFICIAL_TESTS.efficientBroadcast,
     conditions: PARTITIONED_BROADCAST,
     limit: [below("msgs/op", 20), below("median latency", 1000), below("max latency", 2000)],
-    buildsOn: "3d",
     targets: [
       atMost("msgs/op", 0.5),
       atMost("server bytes", 1.3e6),

@@ -31,8 +31,8 @@ export interface Verdict extends Pick<Grade, "shortfalls" | "missed"> {
   /** The run to show: the one that has failed, or else the official one. */
   readonly run: RunName;
   /**
-   * The condition that the node broke in `run`. Null unless the part failed, and null if the run does not show
-   * which check failed, as on the real Maelstrom.
+   * A condition that the node broke in `run`. Null unless the part failed, and null if the run does not show
+   * which check failed, as on the real Maelstrom. Pass it through `findHeadlineCondition` before quoting it.
    */
   readonly condition: Condition | null;
   readonly violation: LabelledViolation | null;

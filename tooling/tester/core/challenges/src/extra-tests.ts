@@ -45,11 +45,8 @@ export interface ExtraTest {
    * A sentence describing how this test differs from the official test. Null if it differs only in length.
    */
   readonly difference: string | null;
-  /**
-   * Set only if this test adds a partition that the official test lacks. To justify that partition, this id
-   * names the challenge whose page requires partition tolerance.
-   */
-  readonly askedBy: string | null;
+  /** Whether this test has a partition only because a condition requires it. The official test then has none. */
+  readonly addsPartition: boolean;
   /** The options that differ from the official test. */
   readonly changes: Changes;
   /** The whole run as arguments of `glomers test`, without a program. */
@@ -287,25 +284,24 @@ export function listExtraTests(part: Part, isRealTime = false): readonly ExtraTe
  * of requests, because that finds the most bugs in one second. A partition exercises the retry code, which
  * users tend to test least.
  */
-export function describeProcessRun(part: Part): Pick<ExtraTest, "askedBy" | "args"> {
+export function describeProcessRun(part: Part): Pick<ExtraTest, "addsPartition" | "args"> {
   const official = getOfficialOptions(part);
   const burst = RECIPES.find((recipe) => recipe.name === "contention" && recipe.appliesTo(official, part));
   const plan = burst?.plan(official, true) ?? { rate: CALM_RATE, seconds: 1 };
   const hasPartition = mustToleratePartitions(official, part);
-  const { askedBy, args } = describePlan(
+  const { addsPartition, args } = describePlan(
     part,
     hasPartition ? { ...plan, script: [PROCESS_RUN_CUT], hasPartition } : plan,
   );
-  return { askedBy, args };
+  return { addsPartition, args };
 }
 
-function describePlan(part: Part, plan: Plan): Pick<ExtraTest, "askedBy" | "changes" | "args"> {
+function describePlan(part: Part, plan: Plan): Pick<ExtraTest, "addsPartition" | "changes" | "args"> {
   const official = getOfficialOptions(part);
   const changes = listChanges(official, plan);
   const args = ["-w", official.workload, ...toRunArguments({ ...official, ...changes })];
-  const isAskedByPage = plan.hasPartition === true && !hasPartitions(official);
-  const askedBy = isAskedByPage ? (part.buildsOn ?? part.id) : null;
-  return { askedBy, changes, args };
+  const addsPartition = plan.hasPartition === true && !hasPartitions(official);
+  return { addsPartition, changes, args };
 }
 
 function listChanges(official: TestOptions, plan: Plan): Changes {

@@ -1,16 +1,7 @@
-/** Finds the check that a run has failed. */
-import { type Anomaly, hasFlood, isWrongAnswer } from "@gossip-glomers/checkers";
+/** Finds a check that a run has failed. `headline-condition.ts` chooses among several, once the run is explained. */
+import { hasFlood, isWrongAnswer } from "@gossip-glomers/checkers";
 import type { UnexplainedOutcome } from "@gossip-glomers/engine/data";
 import type { Check } from "./conditions.ts";
-
-/** A node that crashes, or whose replies are malformed, also fails other checks. Reports lead with these causes. */
-const ROOT_CAUSES: readonly Anomaly["check"][] = [
-  "deadlock",
-  "exit",
-  "bad-output",
-  "altered-step",
-  "unanswered-type",
-];
 
 /**
  * Returns null if the failure proves nothing about the nodes: a checker could not decide, or virtual time could
@@ -25,8 +16,6 @@ export function findFailedCheck(outcome: UnexplainedOutcome): Check | null {
   if (fatalMistake === "exit") return "exit";
   const anomalies = listAnomalies();
   const reasons = anomalies.filter(({ isTolerated }) => !isTolerated);
-  const rootCause = reasons.find(({ check }) => ROOT_CAUSES.includes(check));
-  if (rootCause !== undefined) return rootCause.check;
   // A storm explains late and missing replies, but no wrong answer.
   if (hasEndedInStorm(outcome) && !reasons.some(isWrongAnswer)) return "storm";
   if (fatalMistake === "broken handler") return "unanswered-type";

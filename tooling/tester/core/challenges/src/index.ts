@@ -49,6 +49,7 @@ export {
   type LookUpMetrics,
   noOtherMetrics,
 } from "./grade.ts";
+export { findHeadlineCondition } from "./headline-condition.ts";
 export { findLimitWitness } from "./limit-witness.ts";
 export { IdleTrafficMeter, LatencyMeter, predictMessagesPerOp } from "./live-figures.ts";
 export {

@@ -53,7 +53,7 @@ export function planRuns(
     name: "official",
     kind: "official",
     difference: null,
-    askedBy: null,
+    addsPartition: false,
     // A solution must cope with the behaviour of Maelstrom's own seq-kv.
     args: [...listOfficialArguments(part, isRealTime), "--seq-kv", "wrapping"],
   };
@@ -73,7 +73,7 @@ export function planRuns(
     name: "healthy cluster",
     kind: "follow-up",
     difference: "This test has no partitions.",
-    askedBy: null,
+    addsPartition: false,
     args: withoutOptions(official.args, [runOptions.nemesis]),
     demandsAnswers: true,
   };
@@ -113,7 +113,7 @@ function planServiceOutage(part: Part): PlannedRun {
     name: "no services",
     kind: "follow-up",
     difference: "In this test, the replies of the services are lost after the first second.",
-    askedBy: null,
+    addsPartition: false,
     args: listOutageArguments(part),
   };
 }

@@ -85,7 +85,7 @@ export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
 export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage.ts";
 export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";
-export { showsException } from "./triage/uncaught-error.ts";
+export { isRefusedReply, showsException } from "./triage/uncaught-error.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-middle.ts";
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
 export { removeColours, truncate } from "./wording/excerpts.ts";

@@ -1,7 +1,9 @@
 /** Renders the report of a failed challenge. */
 
 import {
+  type Condition,
   type Evidence,
+  findHeadlineCondition,
   listRequirements,
   type Part,
   type PlannedRun,
@@ -70,7 +72,7 @@ interface Reason {
 
 type Explanation = Pick<
   Report,
-  "text" | "lead" | "reminder" | "basis" | "pageUrl" | "withholdsRemedy" | "wallClockDay"
+  "text" | "lead" | "reminder" | "basis" | "condition" | "pageUrl" | "withholdsRemedy" | "wallClockDay"
 >;
 
 /** Writes the run's HTML report, and returns the text for the terminal. */
@@ -79,7 +81,8 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
   const { planned, verdict, folder, store } = failure;
   const { columns, isVerbose, isOwnProgram } = presentation;
   const situation = verdict.violation === null ? describeSituation(planned, isVerbose) : "";
-  const basis = `${situation} ${quoteCondition(verdict)}`.trim();
+  const condition = findHeadlineCondition(failure.part, listReasons(run, failure), verdict.condition);
+  const basis = `${situation} ${quoteCondition(condition)}`.trim();
   // Omit the preface when testing the user's own program. That report prints the same text in its conclusion.
   const preface = isOwnProgram || basis === "" ? [] : [wrap(basis, presentation)];
   const caveat = warnOfRealModules(run);
@@ -96,7 +99,7 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
       const label = getAgainLabel(presentation);
       paragraphs.push(renderRunLocation(store, again, label, getCommandColumns(presentation)));
     }
-    return { text: paragraphs.join("\n\n"), basis, pageUrl: null };
+    return { text: paragraphs.join("\n\n"), basis, condition, pageUrl: null };
   }
 
   const { judged } = outcome;
@@ -116,6 +119,7 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
     lead: addLoggedException(lead, judged, reason),
     reminder,
     basis,
+    condition,
     pageUrl: page,
     withholdsRemedy: withholdsRemedy(reason),
     wallClockDay,
@@ -139,13 +143,20 @@ function withholdsRemedy({ finding }: Reason): boolean {
   return finding?.story.phrases.because.some(({ id }) => id === "stale-service-read") === true;
 }
 
-function quoteCondition({ condition }: Verdict): string {
+/** Lists the findings, starting with the one in the headline. Empty if the headline comes from no finding. */
+function listReasons({ outcome }: CompletedRun, failure: Failure): readonly Finding[] {
+  if (outcome.kind === "crashed") return [];
+  const { finding } = findReason(outcome.judged, failure);
+  return finding === null ? [] : [finding, ...outcome.judged.findings.filter((other) => other !== finding)];
+}
+
+function quoteCondition(condition: Condition | null): string {
   return condition === null ? "" : `To pass: ${condition.text.replaceAll("’", "'")}`;
 }
 
 function describeSituation(extraTest: PlannedRun, isVerbose: boolean): string {
   if (extraTest.kind !== "extra" || extraTest.difference === null) return "";
-  if (isVerbose && extraTest.askedBy === null && extraTest.name !== "process")
+  if (isVerbose && !extraTest.addsPartition && extraTest.name !== "process")
     return `This extra test forces a situation that is possible in the official test, but rare. ${extraTest.difference}`;
   return extraTest.difference;
 }

@@ -1,0 +1,109 @@
+/**
+ * Chooses the condition that a failure quotes. A run often breaks several, and the verdict knows only the first
+ * that a checker listed. The quote must instead match the report's headline, which comes from the first finding.
+ */
+import {
+  type Finding,
+  type FindingKind,
+  getTraits,
+  isReasonForVerdict,
+  isRefusedReply,
+} from "@gossip-glomers/diagnostics";
+import { findCondition, type Part } from "./challenges.ts";
+import type { Check, Condition } from "./conditions.ts";
+
+type Question = NonNullable<ReturnType<typeof getTraits>["question"]>;
+
+const CHECKS_BY_QUESTION: { readonly [question in Question]: Check } = {
+  deadlock: "deadlock",
+  crash: "exit",
+  "data-race": "data-race",
+  "bad-output": "bad-output",
+  storm: "storm",
+  "blocked-handler": "unanswered-request",
+  "no-reply": "unanswered-request",
+  "busy-machine": "late-reply",
+};
+
+/** Lists the findings of each check. A kind that several workloads share is listed under the check of each. */
+const KINDS_BY_CHECK: readonly (readonly [Check, readonly FindingKind[]])[] = [
+  ["assertion", ["broken-invariant", "invariant-violated"]],
+  ["bad-output", ["malformed-operation", "read-is-no-list"]],
+  [
+    "never-ok",
+    [
+      "never-ok",
+      "unavailable",
+      "unexpected-exception",
+      "rejected-type",
+      "echo-refused",
+      "no-final-answer",
+      "no-final-read",
+      "refusing-follower",
+    ],
+  ],
+  ["wrong-echo", ["echo-mismatch"]],
+  ["duplicate-id", ["duplicate-id"]],
+  ["lost-element", ["lost-element", "stale-element", "never-read"]],
+  ["impossible-element", ["value-nobody-sent", "read-before-sent", "failed-but-read"]],
+  ["wrong-total", ["wrong-total", "stale-total", "disagreement"]],
+  ["impossible-total", ["impossible-read"]],
+  ["offset-conflict", ["duplicate", "inconsistent-offsets"]],
+  ["send-order", ["nonmonotonic-send", "int-nonmonotonic-send", "int-send-skip"]],
+  [
+    "poll-order",
+    [
+      "poll-skip",
+      "int-poll-skip",
+      "nonmonotonic-poll",
+      "int-nonmonotonic-poll",
+      "poll-skips-first",
+      "lost-write",
+    ],
+  ],
+  ["phantom-message", ["phantom", "precommitted-read", "G1a"]],
+  [
+    "unseen-message",
+    ["unseen", "nothing-polled", "only-empty-polls", "stale-poll", "empty-transaction-graph"],
+  ],
+  ["wrong-commit", ["lost-commit", "invented-commit", "unshared-commit"]],
+  ["altered-step", ["changed-answer"]],
+  ["impossible-read", ["garbage-read", "future-read", "internal", "unwritten-value"]],
+  ["isolation", ["G0", "G1a", "G1b", "G1c", "cyclic-versions", "dirty-update", "inferred-cycle"]],
+  ["unread-write", ["unread-write", "vanished-write", "not-replicated", "empty-transaction-graph"]],
+];
+
+/**
+ * Returns the condition that the first finding breaks. Returns null if that finding breaks none by itself.
+ *
+ * @param findings - in the report's order
+ * @param decided - the verdict's condition. It stands if the report leads with a limit or a rule of the part,
+ * or with no finding.
+ */
+export function findHeadlineCondition(
+  part: Part,
+  findings: readonly Finding[],
+  decided: Condition | null,
+): Condition | null {
+  const [lead] = findings;
+  if (decided === null || lead === undefined) return decided;
+  if (lead.kind === "disqualified" || lead.kind === "missed-limit") return decided;
+  const condition = findBrokenCondition(part, lead);
+  if (condition !== null || lead.kind !== "uncaught-error") return condition;
+
+  // A node survives an exception, so it breaks a condition only through the requests that it fails.
+  const replies = findCondition(part, "never-ok");
+  const reasons = findings.filter(isReasonForVerdict);
+  return reasons.some((reason) => findBrokenCondition(part, reason) === replies) ? replies : null;
+}
+
+function findBrokenCondition(part: Part, finding: Finding): Condition | null {
+  for (const [check, kinds] of KINDS_BY_CHECK) {
+    const condition = kinds.includes(finding.kind) ? findCondition(part, check) : null;
+    if (condition !== null) return condition;
+  }
+  const { question, isFailedAssertion } = getTraits(finding);
+  if (isFailedAssertion) return findCondition(part, "assertion");
+  if (isRefusedReply(finding)) return findCondition(part, "bad-output");
+  return question === null ? null : findCondition(part, CHECKS_BY_QUESTION[question]);
+}
