@@ -92,8 +92,6 @@ export interface WrongSolution {
   /** Applied to the step's solution. */
   readonly edits: readonly Edit[];
   readonly failure: RegExp;
-  /** Set if the node passes the runs that the terminal makes too. */
-  readonly failsOnlyShortRun?: true;
 }
 
 /** Turns the retries of step 3d or 3e into a single message. */
@@ -215,14 +213,6 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
         "for (const value of batch) node.sendUntilAcknowledged(neighbour, gossip, { values: [value] })",
       ],
     ],
-    failure: /messages per operation; the limit is 20/,
-  },
-  {
-    step: "3e",
-    mistake: "never empties the batches of a full mesh",
-    condition: "msgs/op",
-    edits: [...FULL_MESH, ["batches.clear();", ""]],
-    failsOnlyShortRun: true,
     failure: /messages per operation; the limit is 20/,
   },
   {

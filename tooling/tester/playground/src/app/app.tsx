@@ -156,9 +156,12 @@ function isStepSolved(step: Step): boolean {
   return savedWork.loadSolvedCode(step) !== null;
 }
 
-/** Returns the limits as measured by the displayed run, or by the official test if grading failed. */
+/** Returns the limits as measured by the displayed run, or by grading if that gave another verdict. */
 function chooseLimits(step: Step, run: DisplayedRun | null, grading: Grading | null): readonly LimitResult[] {
-  if (grading?.failure != null && grading.limits.length > 0) return grading.limits;
+  const isShortRunFailing = run !== null && describeFailure(run.response) !== null;
+  const isOverruled =
+    grading !== null && (grading.failure !== null || (hasPassed(grading) && isShortRunFailing));
+  if (isOverruled && grading.limits.length > 0) return grading.limits;
   if (run?.response.kind === "finished") return run.response.limits;
   // List every limit even without a result, so that the editor below does not move while the user types.
   const limits = [...listUnmeasuredLimits(step.id)];

@@ -1,7 +1,7 @@
 /** The progress or result of grading, above the explanation of the displayed run. */
 import { COURSE_ENDING, getTask, nameRun } from "@gossip-glomers/challenges";
 import type { JSX } from "preact";
-import { describeFailure, explainMissedGoal, type GradingRun } from "../lessons/grading.ts";
+import { describeFailure, explainMissedGoal, type GradingRun, mayPass } from "../lessons/grading.ts";
 import { getNextStep, getPart, type Step } from "../lessons/steps.ts";
 import type { DisplayedRun } from "../state/displayed-run.ts";
 import { type Grading, type GradingFailure, hasPassed } from "../state/grader.ts";
@@ -33,12 +33,12 @@ function describeRun(run: GradingRun): { readonly condition: string; readonly in
       return {
         condition: `In the ${nameRun(run.planned.name)}`,
         introduction:
-          `The short run passed, but the ${nameRun(run.planned.name)} failed. ${run.planned.difference ?? ""}`.trim(),
+          `The short run was valid, but the ${nameRun(run.planned.name)} failed. ${run.planned.difference ?? ""}`.trim(),
       };
     case "official":
       return {
         condition: "In the official test",
-        introduction: "The short run passed, but the longer official test failed.",
+        introduction: "The short run was valid, but the longer official test failed.",
       };
   }
 }
@@ -57,12 +57,13 @@ export function GradeBanner(props: Props): JSX.Element | null {
     );
   }
   if (hasPassed(grading)) return <Solved {...props} />;
-  if (displayed === null || describeFailure(displayed.response) !== null) return null;
+  if (displayed === null || !mayPass(props.workspace, displayed.response)) return null;
+  const isOverLimit = describeFailure(displayed.response) !== null;
   return (
     <p class="grade">
       <span>
-        The short run passed. Running the extra tests and the official test: {grading.passedRuns} of{" "}
-        {grading.totalRuns} done
+        {isOverLimit ? "The short run only estimates the limits." : "The short run passed."} Running the extra
+        tests and the official test: {grading.passedRuns} of {grading.totalRuns} done
       </span>
       <progress
         aria-label="Test progress"

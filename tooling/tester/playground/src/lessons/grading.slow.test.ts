@@ -6,11 +6,11 @@ import { phrase } from "@gossip-glomers/diagnostics";
 import { ANY_WORD, regex, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { expect, test } from "vitest";
 import { followGuide, followOutline } from "../../test/course/hint-nodes.ts";
-import { WRONG_SOLUTIONS } from "../../test/expected-failures.ts";
+import { FULL_MESH, WRONG_SOLUTIONS } from "../../test/expected-failures.ts";
 import { type Edit, editSolution, runWorkspace } from "../../test/run-in-node.ts";
 import { getNumberOption, withOption } from "../workspace/options.ts";
 import { createWorkspace } from "../workspace/workspace.ts";
-import { type GradingRun, gradeStep } from "./grading.ts";
+import { describeFailure, type GradingRun, gradeStep, mayPass } from "./grading.ts";
 import { getStep, STEPS } from "./steps.ts";
 
 /** Keeps the suite quick: about a tenth of an official test, or a thousand operations. */
@@ -87,6 +87,28 @@ test("a node that throws now and then passes, and the warning has the line", asy
 test("step 3e warns a node that sends old numbers again", async () => {
   const { warning } = await grade("3e", editSolution("3e", ["batches.clear();", ""]));
   expect(warning).toMatch(/again, more than a second after it had arrived/);
+});
+
+test("a limit that only the short run misses is left to the official test", async () => {
+  const step = getStep("3e");
+  const workspace = {
+    ...createWorkspace(step),
+    code: editSolution("3e", ...FULL_MESH, ["batches.clear();", ""]),
+  };
+  const response = await runWorkspace(workspace);
+  expect(describeFailure(response)).toMatch(/messages per operation; the limit is 20/);
+  expect(mayPass(workspace, response)).toBe(true);
+  const metrics = [
+    ["msgs/op", 17],
+    ["median latency", 1],
+    ["max latency", 1],
+  ] as const;
+  const result = await gradeStep(step, async ({ planned }) =>
+    planned === null
+      ? response
+      : { ...response, evidence: { run: planned.name, status: "valid", problem: null, metrics } },
+  );
+  expect(result?.failure).toBeNull();
 });
 
 test("a narrow pass gets the terminal's warning", async () => {

@@ -3,15 +3,18 @@
  *
  * The displayed run can pass by luck, or because its settings were changed. So grading first repeats the
  * step's default short run, then uses the same test plan and verdict logic as `glomers challenges`. The
- * official test runs with several seeds.
+ * official test runs with several seeds, and alone decides the part's limits.
  */
 import {
   type Condition,
   decide,
   type Evidence,
   findCondition,
+  findHeadlineCondition,
   findNextRun,
   isAdvisory,
+  listLimitConditions,
+  type Part,
   type PlannedRun,
   planRuns,
   type Verdict,
@@ -20,8 +23,9 @@ import { shellQuote } from "@gossip-glomers/engine";
 import { describeCloseVerdict } from "@gossip-glomers/report";
 import type { RunResponse } from "@gossip-glomers/report/play";
 import type { LimitExplanation } from "../worker/messages.ts";
-import { createWorkspace, type RunSettings } from "../workspace/workspace.ts";
-import { getPart, type Step } from "./steps.ts";
+import { createWorkspace, type RunSettings, type Workspace } from "../workspace/workspace.ts";
+import { isStarterCode } from "./sources.ts";
+import { getPart, getStep, type Step } from "./steps.ts";
 
 export interface GradingRun extends RunSettings {
   /** Null for the step's own short run. */
@@ -62,10 +66,10 @@ export async function gradeStep(
   if (shortResponse === null) return null;
   let latest: GradedRun = { run: shortRun, response: shortResponse };
   let warning = findWarning(shortResponse);
-  if (describeFailure(shortResponse) !== null)
-    return { failure: explainFailure(latest, findBrokenCondition(step, shortResponse)), warning };
-
   const part = getPart(step);
+  if (describeFailure(shortResponse) !== null && !missesOnlyOfficialLimits(step, shortResponse))
+    return { failure: explainFailure(part, latest, findBrokenCondition(step, shortResponse)), warning };
+
   const plan = planRuns(part);
   const extraTestEvidence: Evidence[] = [];
   for (const seed of seeds) {
@@ -95,11 +99,29 @@ export async function gradeStep(
     }
     const verdict = decide(part, evidence);
     if (verdict.outcome !== "passed")
-      return { failure: explainFailure(latest, verdict.condition, verdict), warning };
+      return { failure: explainFailure(part, latest, verdict.condition, verdict), warning };
     const [close] = describeCloseVerdict(verdict);
     if (close !== undefined) warning ??= { headline: close.headline, because: close.cause };
   }
   return { failure: null, warning };
+}
+
+/** Whether the displayed run leaves a chance that the code passes. Grading is costly, so it starts only then. */
+export function mayPass({ step: stepId, code }: Workspace, response: RunResponse): boolean {
+  if (describeFailure(response) === null) return true;
+  const step = getStep(stepId);
+  return missesOnlyOfficialLimits(step, response) && !isStarterCode(step, code);
+}
+
+/**
+ * Whether a valid run misses limits of the official test, and nothing else. A short run only estimates those figures.
+ * For example, it has fewer operations to share the cost of periodic gossip.
+ */
+function missesOnlyOfficialLimits(step: Step, response: RunResponse): boolean {
+  if (response.kind === "stopped" || response.data.summary.outcome !== "valid") return false;
+  const missed = response.limits.filter(({ violation, isGoal }) => violation !== null && isGoal !== true);
+  const official = listLimitConditions(getPart(step));
+  return missed.length > 0 && missed.every(({ metric }) => official.some(({ id }) => id === metric));
 }
 
 /** Returns the condition that one run shows to be broken. */
@@ -109,11 +131,20 @@ function findBrokenCondition(step: Step, response: RunResponse): Condition | nul
   return findCondition(getPart(step), response.failedCheck ?? missed?.check ?? missed?.metric);
 }
 
-function explainFailure(graded: GradedRun, condition: Condition | null, verdict?: Verdict): StepFailure {
+function explainFailure(
+  part: Part,
+  graded: GradedRun,
+  decided: Condition | null,
+  verdict?: Verdict,
+): StepFailure {
   const violation = verdict?.violation;
-  if (violation) return { ...graded, condition, headline: violation.headline, because: violation.because };
-  const headline = describeFailure(graded.response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
-  const cause = explainViolatedLimit(graded.response)?.because ?? "";
+  if (violation)
+    return { ...graded, condition: decided, headline: violation.headline, because: violation.because };
+  const { response } = graded;
+  const leadsWithFinding = response.kind === "finished" && response.data.summary.leadsWithFinding;
+  const condition = findHeadlineCondition(part, leadsWithFinding ? response.data.findings : [], decided);
+  const headline = describeFailure(response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
+  const cause = explainViolatedLimit(response)?.because ?? "";
   const [close] = verdict === undefined ? [] : describeCloseVerdict(verdict);
   const because = close === undefined ? cause : `${cause} ${close.headline} ${close.cause}`.trim();
   return { ...graded, condition, headline, because };

@@ -1,5 +1,5 @@
 /**
- * Runs the grading in the background, in a worker of its own, once the short run has passed.
+ * Runs the grading in the background, in a worker of its own, once the short run shows no mistake.
  *
  * Only a change to a step's code cancels its grading, so a user who moves on still gets the check mark. Steps are
  * graded one at a time, because an official test needs a lot of memory.
@@ -72,13 +72,13 @@ export class Grader {
     return isSavedAsPassed ? { ...createGrading(submission), passedRuns: 1, totalRuns: 1 } : null;
   }
 
-  follow(submission: Submission, hasShortRunPassed: boolean): void {
+  follow(submission: Submission, mayPass: boolean): void {
     const previous = this.#jobsByStep.get(submission.step);
     if (previous !== undefined && !isSameSubmission(previous.grading, submission)) {
       previous.controller.abort();
       this.#jobsByStep.delete(submission.step);
     }
-    if (!hasShortRunPassed || this.findGrading(submission) !== null) return;
+    if (!mayPass || this.findGrading(submission) !== null) return;
 
     const job: Job = { controller: new AbortController(), grading: createGrading(submission) };
     this.#jobsByStep.set(submission.step, job);

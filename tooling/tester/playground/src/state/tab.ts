@@ -2,7 +2,7 @@
  * The state of one browser tab, without the DOM: the session, the short run of its workspace, and the grading of
  * its code. The components render `screen`, and `model.test.ts` checks it after random actions.
  */
-import { describeFailure } from "../lessons/grading.ts";
+import { mayPass } from "../lessons/grading.ts";
 import type { Runner } from "../runner/runner.ts";
 import type { SavedWork } from "../workspace/saved-work.ts";
 import type { Session } from "../workspace/session.ts";
@@ -57,7 +57,7 @@ export class Tab {
   refresh(): void {
     const { workspace, run } = this.screen;
     this.#liveRun.follow(workspace);
-    this.#grader.follow(this.session.submission, run !== null && describeFailure(run.response) === null);
+    this.#grader.follow(this.session.submission, run !== null && mayPass(workspace, run.response));
     this.#onChange();
   }
 

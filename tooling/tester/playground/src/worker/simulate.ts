@@ -114,6 +114,8 @@ export async function simulate(
       // Each node has its own globals, but built-in objects and imported packages are common to all.
       mayShareState: true,
       omitsCostlyWarnings: request.isGrading,
+      // The terminal makes the planned runs too, and both must stop the same storms.
+      limitsStorms: Boolean(request.planned),
       trace: { write: onEvent },
       again: buildRepeatCommand(["test", "--module", SOURCE_FILE, ...argv], [], request.seed),
     });

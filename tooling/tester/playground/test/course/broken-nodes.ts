@@ -107,6 +107,26 @@ node.after(100, sendPing);`),
     ],
   },
   {
+    steps: ["3b", "5b"],
+    mistake: "answers each ping with another",
+    condition: "no-storm",
+    edits: [
+      [/^/, 'import { message as defineMessage } from "@gossip-glomers/protocol";\n'],
+      ...prepend(`const ping = defineMessage("ping");
+node.on(ping, (_, { src }) => node.send(src, ping, {}));
+node.after(100, () => node.send(node.peers[0], ping, {}));`),
+    ],
+  },
+  {
+    steps: LOG,
+    mistake: "lists commits that are no numbers, and loses messages",
+    condition: "protocol",
+    edits: [
+      ...intercept("list_committed_offsets", 'return { offsets: { "0": [] } };'),
+      ["entries.slice(Math.max(0, from))", "entries.slice(Math.max(0, from)).slice(1)"],
+    ],
+  },
+  {
     steps: ["1"],
     mistake: "answers only its first request",
     condition: "replies",
@@ -198,12 +218,24 @@ node.after(100, sendPing);`),
   },
   {
     steps: LOG,
-    mistake: "fills each log from the end",
+    mistake: "swaps the first two offsets of each log",
     condition: "rising-offsets",
     edits: [
-      ...intercept("send", "return { offset: 1_000_000 - (await handle(request)).offset };"),
-      // Polls would show the messages in the wrong order, which breaks another condition.
-      ["entries.slice(Math.max(0, from))", "[]"],
+      ...intercept(
+        "send",
+        `memory.get("timer")?.cancel();
+memory.set("timer", node.after(3_000, () => memory.set("isIdle", true)));
+const { offset } = await handle(request);
+return { offset: offset < 2 ? 1 - offset : offset };`,
+      ),
+      // Polls agree with those offsets. They hide a log's only message while a second one may still precede it.
+      [
+        "entries.slice(Math.max(0, from))",
+        `(entries.length > 1 || memory.has("isIdle") ? entries : [])
+  .map(([offset, msg]) => [offset < 2 ? 1 - offset : offset, msg])
+  .filter(([offset]) => offset >= from)
+  .sort(([a], [b]) => a - b)`,
+      ],
     ],
   },
   {
@@ -273,10 +305,7 @@ return handle(request);`,
 ];
 
 export function listBrokenNodes(): readonly BrokenNode[] {
-  const nodes: BrokenNode[] = [];
-  for (const wrong of WRONG_SOLUTIONS) {
-    if (!wrong.failsOnlyShortRun) nodes.push(createNode(wrong.step, wrong));
-  }
+  const nodes = WRONG_SOLUTIONS.map((wrong) => createNode(wrong.step, wrong));
   for (const mistake of MISTAKES) nodes.push(...mistake.steps.map((step) => createNode(step, mistake)));
   return nodes;
 }
