@@ -1,11 +1,10 @@
 /** No command lets a real process that we start change the user's project. */
-import { chmodSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import { createUserProject, listSuccesses, PROGRAMS, RUBY_NODE } from "../utils/destructive-nodes.ts";
-import { glomersInChild, readStoredText, scriptOperations } from "../utils/glomers.ts";
+import { readStoredText, scriptOperations } from "../utils/glomers.ts";
 
 const TEST = "test -w echo --node-count 1 --seed 1";
 const ONE_REQUEST = scriptOperations('n0 echo "hello"');
@@ -48,34 +47,5 @@ describe.each([
     await project.run("shrink store/latest");
     await project.run("sweep -w echo --seeds 1 --time-limit 1", ...wrong);
     project.expectUnharmed();
-  });
-});
-
-describe.runIf(PYTHON.isTestable)("a Python script in a copy of the project", () => {
-  test.each([0o644, 0o755])(
-    "cannot delete the files beside it when it moves to real time: mode %o",
-    async (mode) => {
-      const deletion = 'shutil.rmtree(os.path.join(os.path.dirname(os.path.abspath(__file__)), "data"))';
-      const source = PYTHON.files["echo.py"].replace('shutil.rmtree("data")', deletion);
-      const project = createUserProject({
-        ...PYTHON,
-        files: { "echo.py": `#!/usr/bin/env python3\n${source}` },
-      });
-      chmodSync(join(project.folder, "echo.py"), mode);
-      const { code, out } = await project.run("challenges 1 --module echo.py --env WRONG=1 --json");
-      expect(JSON.parse(out).tests[0].movedRuns).toBeDefined();
-      expect(code).toBe(exitCode.invalid);
-      project.expectUnharmed();
-    },
-  );
-
-  test("imports a module from a parent folder, and logs the paths of the user's files", async () => {
-    const preamble = 'import sys\nsys.path.append("..")\nimport shared\nprint(__file__, file=sys.stderr)\n';
-    const root = createProject({ "shared.py": "", "echo/echo.py": preamble + PYTHON.files["echo.py"] });
-    const folder = join(root, "echo");
-    const { code, out } = await glomersInChild({}, folder, ...TEST.split(" "), ...ONE_REQUEST);
-    expect(code, out).toBe(exitCode.valid);
-    const log = readStoredText(join(folder, "store/latest/node-logs/n0.log"));
-    expect(log.split("\n")[0]).toBe(join(folder, "echo.py"));
   });
 });

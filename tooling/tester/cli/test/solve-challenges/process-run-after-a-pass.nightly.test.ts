@@ -2,15 +2,11 @@
  * A program that passes in virtual time is rerun as a process. That run must reach code that fails only on
  * the real runtime.
  */
-import { appendFileSync, readFileSync, truncateSync } from "node:fs";
-import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
-import { FULL_COPY, QUICK_COPY } from "@gossip-glomers/programs/inputs/plan-copy";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { glomers, glomersInChild } from "../utils/glomers.ts";
+import { glomers } from "../utils/glomers.ts";
 import { echoNode } from "../utils/javascript-programs.ts";
-import { canTest } from "../utils/languages.ts";
 import { writeServer } from "../utils/move-to-real-time.ts";
 
 /** Only a process has a `PATH`. */
@@ -99,76 +95,6 @@ it.skipIf(!hasGo).each([
   const { code, out } = await glomers(folder, "challenges", "2", "--module", "main.go", "--seed", "1");
   expect(out).toContain(error);
   expect(code).toBe(1);
-});
-
-/**
- * This node writes only when run in a scratch folder. A write in virtual time would move the run to real
- * time.
- */
-const WRITES_AS_PROCESS = `import json, os, sys
-PATHS = ["data/a.txt", "../b.txt", os.path.expanduser("~/c.txt"), os.path.dirname(os.path.abspath(__file__)) + "/d.txt"]
-for path in PATHS:
-    assert open(path).read() == "mine"
-    if "glomers-run-" in os.environ["HOME"]:
-        open(path, "w").write("overwritten")
-if "glomers-run-" in os.environ["HOME"] and len(sys.argv) > 1:
-    sys.exit("ValueError: these are not my folders")
-for line in sys.stdin:
-    message = json.loads(line)
-    body = message["body"]
-    reply = {"type": body["type"] + "_ok", "echo": body.get("echo"), "in_reply_to": body["msg_id"]}
-    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
-`;
-
-it.skipIf(!canTest("python3")).each([
-  ["reads its files, and changes only their copies", [], /^(?![\s\S]*not tested)/],
-  ["that does not start among the copies leaves the pass unconfirmed", ["--", "exit"], /not\s+tested/],
-])("a process in Python %s", async (_, args, note) => {
-  const files = { "mine/data/a.txt": "mine", "b.txt": "mine", "home/c.txt": "mine", "mine/d.txt": "mine" };
-  const root = createProject({ ...files, "mine/echo.py": WRITES_AS_PROCESS });
-  const words = ["challenges", "1", "--module", "echo.py", ...args];
-  const { code, out } = await glomersInChild({ HOME: join(root, "home") }, join(root, "mine"), ...words);
-  expect([code, out]).toEqual([0, expect.stringMatching(note)]);
-  for (const file of Object.keys(files)) expect(readFileSync(join(root, file), "utf8")).toBe("mine");
-});
-
-/** As a process, this node silently gives wrong answers if `table.bin` is missing or it gets an argument. */
-const LISTS_ITS_FOLDER = `import json, os, sys
-has_table = any(name.endswith("bin") for name in os.listdir())
-is_wrong = not has_table or (len(sys.argv) > 1 and "glomers-run-" in os.environ["HOME"])
-for line in sys.stdin:
-    message = json.loads(line)
-    body = message["body"]
-    reply = {"type": body["type"] + "_ok", "echo": "" if is_wrong else body.get("echo"), "in_reply_to": body["msg_id"]}
-    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
-`;
-
-it.skipIf(!canTest("python3")).each([
-  ["is not blamed for a file that has not fit", [], 0],
-  ["still fails if it does so with all its files", ["--", "wrong"], 1],
-])("a process with a partial copy %s", async (_, args, expectedCode) => {
-  const folder = createProject({ "echo.py": LISTS_ITS_FOLDER, "table.bin": "" });
-  truncateSync(join(folder, "table.bin"), QUICK_COPY.maxBytes + 1);
-  const { code, out } = await glomersInChild({}, folder, "challenges", "1", "--module", "echo.py", ...args);
-  expect([code, out]).toEqual([expectedCode, expect.stringContaining("process")]);
-});
-
-const READS_END_OF_TABLE = LISTS_ITS_FOLDER.replace(
-  /^has_table = .*/m,
-  `table = open(max(os.listdir(), key=os.path.getsize), "rb")
-table.seek(-1, os.SEEK_END)
-has_table = table.read() == b"!"`,
-);
-
-it.skipIf(!canTest("python3")).each([
-  ["lists", LISTS_ITS_FOLDER],
-  ["reads", READS_END_OF_TABLE],
-])("a correct node passes if it %s a file that fits into no copy", async (_, program) => {
-  const folder = createProject({ "echo.py": program, "table.bin": "" });
-  truncateSync(join(folder, "table.bin"), FULL_COPY.maxBytes);
-  appendFileSync(join(folder, "table.bin"), "!");
-  const { code, out } = await glomersInChild({}, folder, "challenges", "1", "--module", "echo.py");
-  expect(code, out).toBe(0);
 });
 
 it("a pass warns if Node refuses a file that starts itself", async () => {

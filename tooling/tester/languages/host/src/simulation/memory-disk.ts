@@ -13,7 +13,7 @@
 import type { Random } from "@gossip-glomers/simulator/host";
 import type { LostWrite, SavedFile } from "@gossip-glomers/trace";
 import type { DirectoryInode, FileInode, Inode } from "./inodes.ts";
-import type { IoReach } from "./io-reach.ts";
+import { type IoReach, isInPackages } from "./io-reach.ts";
 import { type MachineView, NO_MACHINE } from "./machine-view.ts";
 import { type DirectoryChange, listInodes, loseUnsynced } from "./power-loss.ts";
 
@@ -119,7 +119,7 @@ export class MemoryDisk {
   }
 
   lookUp({ parent, name, path }: Place): Inode | undefined {
-    if (!`${path}/`.startsWith(`${DATA_DIRECTORY}/`)) this.#reach = "machine";
+    if (!`${path}/`.startsWith(`${DATA_DIRECTORY}/`) || isInPackages(path)) this.#reach = "machine";
     else if (this.#reach === "none") this.#reach = "own";
     this.#revealEntry(parent, name);
     return parent.entries.get(name);

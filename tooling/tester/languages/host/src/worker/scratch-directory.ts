@@ -5,9 +5,11 @@
  * of a process share. So the whole process moves to a scratch folder, and such servers take turns. Their I/O
  * can outlast a run, so the process moves back only after their workers have ended.
  */
-import { constants, cpSync, mkdtempSync } from "node:fs";
+import { constants, cpSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { RunFolders } from "@gossip-glomers/simulator/node";
+import { ifAccessible } from "@gossip-glomers/trace/file-system";
+import { createCopyRoot } from "../files/copy-roots.ts";
 import type { SimulationWorker } from "./simulation-worker.ts";
 
 /** Copies the user's files to a place below the empty folder `root`, and returns that place. */
@@ -37,7 +39,7 @@ interface Absence {
   readonly userDirectory: string;
   readonly workers: Set<SimulationWorker>;
   readonly projects: Map<CopyProject, Project>;
-  latestRun?: RunFolders;
+  latestRunRoot?: string;
 }
 
 let absence: Absence | null = null;
@@ -65,12 +67,15 @@ export async function returnToUserDirectory(): Promise<void> {
   if (absence === null) return;
   await enqueue(async () => {
     if (absence === null) return;
-    const { userDirectory, workers, projects, latestRun } = absence;
+    const { userDirectory, workers, projects, latestRunRoot } = absence;
     await Promise.all([...workers].map((worker) => worker.endAndWait()));
     process.chdir(userDirectory);
     absence = null;
-    latestRun?.remove();
-    for (const { folders } of projects.values()) folders.remove();
+    removeCopy(latestRunRoot);
+    for (const { folders, root } of projects.values()) {
+      folders.remove();
+      removeCopy(root);
+    }
   });
 }
 
@@ -81,9 +86,14 @@ function enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
 }
 
 async function createProject(copyProject: CopyProject): Promise<Project> {
-  const folders = new RunFolders();
-  const root = folders.prepareScratchFolder("root");
-  return { folders, root, workingDirectory: await copyProject(root) };
+  const root = createCopyRoot();
+  const workingDirectory = await copyProject(root);
+  return { folders: new RunFolders(), root, workingDirectory };
+}
+
+/** Ignores errors, because a node may have made a folder read-only. What remains is deleted when we exit. */
+function removeCopy(root: string | undefined): void {
+  if (root !== undefined) ifAccessible(() => rmSync(root, { recursive: true }));
 }
 
 function createTurn(current: Absence, { folders, root, workingDirectory }: Project): Turn {
@@ -94,12 +104,13 @@ function createTurn(current: Absence, { folders, root, workingDirectory }: Proje
       return mkdtempSync(join(folders.prepareScratchFolder("data"), "packages-"));
     },
     enterForRun() {
-      const run = new RunFolders();
-      const copy = run.prepareScratchFolder("root");
-      cpSync(root, copy, { recursive: true, verbatimSymlinks: true, mode: constants.COPYFILE_FICLONE });
-      process.chdir(run.prepareScratchFolder(join("root", relative(root, workingDirectory))));
-      current.latestRun?.remove();
-      current.latestRun = run;
+      const runRoot = createCopyRoot();
+      cpSync(root, runRoot, { recursive: true, verbatimSymlinks: true, mode: constants.COPYFILE_FICLONE });
+      const directory = join(runRoot, relative(root, workingDirectory));
+      mkdirSync(directory, { recursive: true });
+      process.chdir(directory);
+      removeCopy(current.latestRunRoot);
+      current.latestRunRoot = runRoot;
     },
   };
 }

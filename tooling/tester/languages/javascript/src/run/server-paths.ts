@@ -3,6 +3,7 @@
  * in a copy of the project, so a relative path cannot harm the user's files. An absolute path can.
  */
 import { posix } from "node:path";
+import { isInPackages } from "@gossip-glomers/host/simulation/io-reach";
 import { DATA_DIRECTORY } from "@gossip-glomers/host/simulation/memory-disk";
 import type { ProcessFiles } from "@gossip-glomers/host/simulation/process-files";
 import { type JavaScriptProgram, MACHINE_ROOT } from "./program.ts";
@@ -28,7 +29,8 @@ export class ServerPaths {
 
   #isHarmless(path: string, isRead: boolean): boolean {
     const absolutePath = this.#files.resolve(path);
-    if (!posix.isAbsolute(path) && isWithin(absolutePath, this.#project)) return true;
+    const isInCopy = !posix.isAbsolute(path) && isWithin(absolutePath, this.#project);
+    if (isInCopy && (isRead || !isInPackages(absolutePath))) return true;
     return isRead && this.#packageFolders.some((folder) => isWithin(absolutePath, folder));
   }
 }

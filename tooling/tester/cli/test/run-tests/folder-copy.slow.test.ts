@@ -1,0 +1,45 @@
+/** The process run uses a copy of the user's folder. The real and nightly tests have the other ways to start. */
+import { existsSync, truncateSync } from "node:fs";
+import { join } from "node:path";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { expect, it } from "vitest";
+import { exitCode } from "../../src/terminal/exit-code.ts";
+import { expectConfinement, listStarts } from "../utils/folder-copy.ts";
+import { fixture, glomersInChild, readStoredText, WITH_PROCESS_RUN } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
+import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
+
+const CRASHING_NODE = readStoredText(fixture("crashes_as_process.py"));
+const CHALLENGE = ["challenges", "1", "--module", "node.py", "--seed", "1"];
+
+it.for(listStarts("slow"))("%s", ([, start]) => expectConfinement(start));
+
+it.runIf(canTest("python3"))("a Python node fails if it cannot start as a process", async () => {
+  const preamble = 'import time\nif time.gmtime()[:3] != (2031, 6, 26):\n    open("missing.txt")\n';
+  const folder = createProject({ "node.py": preamble + CRASHING_NODE });
+  const { code, out } = await glomersInChild(WITH_PROCESS_RUN, folder, ...CHALLENGE);
+  expect(out).toContain("FileNotFoundError");
+  expect(code).toBe(exitCode.invalid);
+});
+
+it.runIf(canTest("python3"))(
+  "a folder that is too large skips the process run, and stops a test",
+  async () => {
+    const folder = createProject({ "node.py": CRASHING_NODE, "video.mp4": "" });
+    truncateSync(join(folder, "video.mp4"), 2 ** 30);
+    const part = await glomersInChild(WITH_PROCESS_RUN, folder, ...CHALLENGE);
+    expect([part.code, part.out]).toEqual([exitCode.valid, expect.stringMatching(/too\s+large\s+to\s+copy/)]);
+    const test = await glomersInChild({}, folder, "test", "-w", "echo", "--bin", "python3 node.py");
+    expect([test.code, test.err]).toEqual([exitCode.badArguments, expect.stringContaining("video.mp4")]);
+  },
+);
+
+it("a server that deletes files in node_modules gets no process run, because the copy links to them", async () => {
+  const preamble = 'import { rmSync } from "node:fs"; rmSync("node_modules/.cache", { recursive: true });';
+  const cached = "node_modules/.cache/keep";
+  const folder = createLibraryProject({ "server.mjs": writeEchoServer("", preamble), [cached]: "" });
+  const args = ["challenges", "1", "--module", "server.mjs", "--seed", "1"];
+  const { code, out } = await glomersInChild(WITH_PROCESS_RUN, folder, ...args);
+  expect([code, out]).toEqual([exitCode.valid, expect.stringMatching(/would\s+touch/)]);
+  expect(existsSync(join(folder, cached))).toBe(true);
+});

@@ -1,0 +1,61 @@
+import { join } from "node:path";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { expect, it } from "vitest";
+import { confineDebuggedScript, confineScript } from "./choose-copy.ts";
+
+const FILES = {
+  "node.py": "#!/usr/bin/env python3\n",
+  "node.ts": "#!/usr/bin/env -S NO_COLOR=1 deno run -A\n",
+  "ruby-node": "#!/usr/bin/ruby -w\n",
+  "uv-node": "#!/usr/bin/env -S uv run\n",
+  "start.sh": "#!/bin/sh\n",
+  "out.log": "",
+  ".venv/pyvenv.cfg": "",
+  ".venv/bin/poetry": "#!/usr/bin/python3\n",
+  "node_modules/.bin/pnpm": "#!/usr/bin/env node\n",
+};
+
+/** `~` stands for the user's folder. */
+function parseCommand(line: string) {
+  const cwd = createProject(FILES);
+  const [file = "", ...args] = line.split(" ").map((word) => word.replace("~", cwd));
+  return { file, args, cwd };
+}
+
+it.each([
+  ["/bin/python3 -u node.py", []],
+  ["/bin/python3.14 -m node", []],
+  ["~/.venv/bin/python ~/node.py --log ~/out.log", ["node.py"]],
+  ["/bin/node --enable-source-maps node.mjs", []],
+  ["/bin/bun node.ts", []],
+  ["/bin/java -Xmx1g -jar node.jar", []],
+  ["~/node.py", ["node.py"]],
+  ["~/node.ts", ["node.ts"]],
+  ["~/ruby-node --fast", ["ruby-node"]],
+])("%s runs in a copy", async (line, code) => {
+  const program = parseCommand(line);
+  const { copy } = await confineScript(program, program.cwd);
+  expect(copy).toEqual({ folder: program.cwd, codePaths: code.map((name) => join(program.cwd, name)) });
+});
+
+it.each([
+  "/bin/uv run node.py",
+  "/bin/python3 -m uv run node.py",
+  "/bin/pnpm start",
+  "/bin/env python3 node.py",
+  "~/node_modules/.bin/pnpm start",
+  "~/.venv/bin/poetry run python node.py",
+  "~/uv-node",
+  "~/start.sh",
+])("%s runs in place", async (line) => {
+  const program = parseCommand(line);
+  expect(await confineScript(program, program.cwd)).toBe(program);
+});
+
+it("a debugged script starts in a copy, but runs its original code", async () => {
+  const program = parseCommand("/bin/python3 -u node.py out.log");
+  expect(await confineDebuggedScript(program, program.cwd)).toMatchObject({
+    args: ["-u", join(program.cwd, "node.py"), "out.log"],
+    copy: { codePaths: [] },
+  });
+});

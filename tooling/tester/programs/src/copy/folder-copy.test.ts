@@ -1,0 +1,128 @@
+import {
+  chmodSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
+import { expect, it } from "vitest";
+import { takeCopy } from "./folder-copy.ts";
+
+/** The user works in `mine`. */
+function createUser(files: Files) {
+  const parent = createProject({ "mine/node.py": "code", ...files });
+  const folder = join(parent, "mine");
+  const saved = createProject({});
+  async function take() {
+    const { root, release } = await takeCopy(folder);
+    return { root, path: join(root, folder), release: () => release(saved) };
+  }
+  return { parent, folder, saved, take };
+}
+
+function read(...segments: string[]): string {
+  return readFileSync(segments.join("/"), "utf8");
+}
+
+it("copies hidden and ignored files, links installed packages, and skips stored runs", async () => {
+  const user = createUser({
+    "mine/.env": "secret",
+    "mine/.gitignore": "data",
+    "mine/data/n0": "state",
+    "mine/.git/HEAD": "",
+    "mine/app/node_modules/a/index.js": "",
+    "mine/env/pyvenv.cfg": "",
+    "mine/target/CACHEDIR.TAG": "",
+    "mine/store/echo/20300101T000000.000Z/history.edn": "",
+    "config/dev.json": "settings",
+  });
+  const { path } = await user.take();
+  for (const name of [".env", "data/n0"]) expect(realpathSync(join(path, name))).toBe(join(path, name));
+  for (const name of [".git", "app/node_modules", "env", "target"]) {
+    expect(realpathSync(join(path, name))).toBe(join(user.folder, name));
+  }
+  expect(readdirSync(join(path, "store/echo"))).toEqual([]);
+  expect(read(path, "../config/dev.json")).toBe("settings");
+});
+
+it("keeps a link into the folder inside the copy, even if the link is absolute", async () => {
+  const user = createUser({ "mine/data/n0": "" });
+  symlinkSync("data", join(user.folder, "relative"));
+  symlinkSync(join(user.folder, "data"), join(user.folder, "absolute"));
+  const { path } = await user.take();
+  for (const name of ["relative", "absolute"])
+    expect(realpathSync(join(path, name))).toBe(join(path, "data"));
+});
+
+it("lets only the user open a copy", async () => {
+  const { root } = await createUser({}).take();
+  for (const folder of [root, dirname(root)]) expect(statSync(folder).mode & 0o777).toBe(0o700);
+});
+
+it("gives concurrent runs separate copies", async () => {
+  const user = createUser({});
+  await (await user.take()).release();
+  const [first, second] = await Promise.all([user.take(), user.take()]);
+  expect(first.root).not.toBe(second.root);
+});
+
+it("reuses an unchanged copy, and applies the user's edits without following the links that they replace", async () => {
+  const user = createUser({ "mine/old/a": "", "mine/kept": "", "shared/a": "shared" });
+  symlinkSync(join(user.parent, "shared"), join(user.folder, "lib"));
+  const first = await user.take();
+  const { ino } = statSync(join(first.path, "kept"));
+  await first.release();
+
+  rmSync(join(user.folder, "lib"));
+  rmSync(join(user.folder, "old"), { recursive: true });
+  symlinkSync(join(user.parent, "shared"), join(user.folder, "old"));
+  writeFiles(user.folder, { "node.py": "edited", "lib/a": "own", "../added": "added" });
+  const { root, path } = await user.take();
+  expect(root).toBe(first.root);
+  expect(statSync(join(path, "kept")).ino).toBe(ino);
+  const names = ["node.py", "lib/a", "old/a", "../added"];
+  expect(names.map((name) => read(path, name))).toEqual(["edited", "own", "shared", "added"]);
+  expect(read(user.parent, "shared/a")).toBe("shared");
+});
+
+it.each<[string, (path: string) => void]>([
+  ["overwrote a file", (path) => writeFileSync(join(path, "node.py"), "lost")],
+  ["deleted a file", (path) => rmSync(join(path, "node.py"))],
+  ["created a folder named like a stored run", (path) => mkdirSync(join(path, "20300101T000000.000Z"))],
+  ["created a file above the folder", (path) => writeFileSync(join(path, "../lock"), "")],
+  ["changed a folder's permissions", (path) => chmodSync(path, 0o711)],
+])("deletes a copy whose nodes %s, but nothing behind its links", async (_, change) => {
+  const user = createUser({ "mine/node_modules/a": "package", "shared/a": "shared" });
+  symlinkSync(join(user.parent, "shared"), join(user.folder, "lib"));
+  const { root, path, release } = await user.take();
+  change(path);
+  await release();
+  await expect.poll(() => existsSync(root)).toBe(false);
+  const names = ["mine/node.py", "mine/node_modules/a", "shared/a"];
+  expect(names.map((name) => read(user.parent, name))).toEqual(["code", "package", "shared"]);
+});
+
+it("saves only the files that the nodes wrote", async () => {
+  const user = createUser({ "mine/.env": "secret" });
+  const { path, release } = await user.take();
+  writeFiles(path, { "logs/n0.log": "log" });
+  symlinkSync(user.folder, join(path, "link"));
+  await release();
+  expect(readdirSync(user.saved, { recursive: true })).toEqual(["logs", "logs/n0.log"]);
+  expect(lstatSync(join(user.folder, ".env")).isFile()).toBe(true);
+});
+
+it("refuses a folder that is too large, and names its largest entry and the way out", async () => {
+  const user = createUser({ "mine/videos/a.mp4": "" });
+  truncateSync(join(user.folder, "videos/a.mp4"), 501 * 2 ** 20);
+  await expect(user.take()).rejects.toThrow(/more than 500 MB.*"videos".*--bin "env /);
+});
