@@ -669,6 +669,21 @@ describe.runIf(hasBrowser)("the page", () => {
     ).toBe(5);
   });
 
+  it("shortens a value of a megabyte, in its file and on the screen", async () => {
+    const value = "x".repeat(1_000_000);
+    const server = (node: Node): void => {
+      node.serve(broadcast, { topology: () => {}, broadcast: () => {}, read: () => ({ messages: [value] }) });
+    };
+    const judged = await runServer(server, "-w broadcast --node-count 1 --rate 1 --time-limit 1");
+    const data = { ...buildPageData(judged), shrunk: buildShrunkPage(judged, null) };
+    const html = renderPage(data, gzipSync(printTrace(judged)));
+    expect(html.includes(value)).toBe(false);
+    await open(savePage(html));
+    const text = (await page.locator("#page").textContent()) ?? "";
+    expect(text.includes(`${"x".repeat(10_000)}…`)).toBe(true);
+    expect(text.length).toBeLessThan(value.length);
+  });
+
   it("shows HTML from a node as text", async () => {
     const hostile = "</script><img src=x onerror=alert(1)>";
     const server = (node: Node): void => {

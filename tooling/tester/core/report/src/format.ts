@@ -1,4 +1,5 @@
 /** Formats numbers, durations and lists. Shared by the terminal and the page. */
+import { truncate } from "@gossip-glomers/diagnostics";
 import { type Nanoseconds, NS_PER_SECOND, type SourceLocation } from "@gossip-glomers/trace";
 
 export { capitalize, joinWithAnd, pluralize, truncate } from "@gossip-glomers/diagnostics";
@@ -6,6 +7,14 @@ export { capitalize, joinWithAnd, pluralize, truncate } from "@gossip-glomers/di
 export const MS_PER_SECOND = 1e3;
 
 const THIN_SPACE = "\u2009";
+
+/** Enough for a read of a few thousand values. A browser takes seconds to lay out megabytes. */
+const MAX_VALUE_CHARS = 20_000;
+
+/** Shortens a node's value, which a report otherwise shows in full. */
+export function shortenValue(text: string): string {
+  return truncate(text, MAX_VALUE_CHARS);
+}
 
 /** `main.go:41` */
 export function formatSource({ file, line }: SourceLocation): string {

@@ -18,7 +18,7 @@ import {
   typeOf,
   viewReceivedBody,
 } from "@gossip-glomers/trace";
-import { formatSeconds, formatSource } from "../format.ts";
+import { formatSeconds, formatSource, shortenValue } from "../format.ts";
 import { readStatement } from "./statement.ts";
 
 /** Returns the lines of a source file, or an empty list if it is not the user's code. */
@@ -164,10 +164,10 @@ export function listWaitNotes(visits: readonly ExecutedLine[]): string[] {
 }
 
 function summarizeBody(body: ExactJson): string {
-  if (!isExactRecord(body)) return printExactJson(body);
+  if (!isExactRecord(body)) return shortenValue(printExactJson(body));
   const { type, msg_id: _id, in_reply_to: _requestId, ...fields } = body;
   const name = typeof type === "string" ? type : "without a type";
-  return Object.keys(fields).length === 0 ? name : `${name} ${printExactJson(fields)}`;
+  return shortenValue(Object.keys(fields).length === 0 ? name : `${name} ${printExactJson(fields)}`);
 }
 
 export function describeFact(fact: LineFact): string {

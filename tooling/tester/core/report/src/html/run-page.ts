@@ -6,10 +6,13 @@
  */
 import { gzipSync } from "node:zlib";
 import type { Finding } from "@gossip-glomers/diagnostics";
+import { shortenValue } from "../format.ts";
 import type { PageData } from "../page-data.ts";
 import type { RunSummary } from "../summary/run-summary.ts";
 import { assets } from "./assets.ts";
 import { escapeHtml, renderDocument } from "./document.ts";
+
+const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
 
 /** @param gzippedTrace - the lines of the trace as one gzip member, or null if they are too many to embed */
 export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): string {
@@ -22,9 +25,9 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
   const elements = [
     // The script replaces this. Until then, it serves text search and readers without JavaScript.
     `<main id="page"><h1>${escapeHtml(title)}</h1><p>${escapeHtml(because)}</p></main>`,
-    `<script type="application/json" id="data">${JSON.stringify(firstScreen).replaceAll("<", "\\u003c")}</script>`,
+    `<script type="application/json" id="data">${JSON.stringify(firstScreen, shortenField).replaceAll("<", "\\u003c")}</script>`,
     renderCompressedElement("program", Buffer.from(assets.packedPageScript, "base64")),
-    renderCompressedElement("cases", gzipSync(JSON.stringify(furtherCases))),
+    renderCompressedElement("cases", gzipSync(JSON.stringify(furtherCases, shortenField))),
     renderCompressedElement("untimed-logs", gzipSync(JSON.stringify(data.logs))),
   ];
   if (gzippedTrace !== null) elements.push(renderCompressedElement("trace", gzippedTrace));
@@ -47,6 +50,14 @@ function renderSummaryElement(summary: RunSummary): string {
 export function readSummary(html: string): RunSummary | null {
   const encoded = /<meta name="summary" content="([^"]*)">/.exec(html)?.[1];
   return encoded === undefined ? null : JSON.parse(Buffer.from(encoded, "base64").toString());
+}
+
+/** A replacer that shortens long strings, because findings repeat a value many times. Source files stay whole. */
+function shortenField(this: object, key: string, value: unknown): unknown {
+  if (typeof value !== "string" || "file" in this) return value;
+  if (key !== "trace") return shortenValue(value);
+  // The trace of a shrunk run is JSON itself, and must still parse.
+  return value.replace(JSON_STRING, (literal) => JSON.stringify(shortenValue(JSON.parse(literal))));
 }
 
 function omitFurtherCases(finding: Finding): Finding {

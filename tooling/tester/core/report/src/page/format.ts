@@ -11,7 +11,7 @@ import {
   type Run,
 } from "@gossip-glomers/trace";
 import { tickStep, ticks } from "d3-array";
-import { groupDigits, truncate } from "../format.ts";
+import { groupDigits, shortenValue, truncate } from "../format.ts";
 import { clamp } from "./geometry.ts";
 import type { Span } from "./timeline/span.ts";
 
@@ -42,8 +42,8 @@ export function formatCount(count: number, noun: string): string {
 
 /** Formats a message body with one line per top-level field. */
 export function formatBody(body: ExactJson): string {
-  if (!isExactRecord(body)) return formatInline(body);
-  const fields = formatFields(body);
+  if (!isExactRecord(body)) return shortenValue(formatInline(body));
+  const fields = formatFields(body).map(shortenValue);
   return fields.length === 0 ? "{}" : `{\n  ${fields.join(",\n  ")}\n}`;
 }
 

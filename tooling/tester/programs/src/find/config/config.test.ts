@@ -81,6 +81,10 @@ it.each([
   expect(parse).toThrow(cause);
 });
 
+it.each(["[", '{"parts":'])("100,000 nested %s are refused with the file's name", (opening) => {
+  expect(() => parseConfig(opening.repeat(100_000))).toThrow(/^glomers\.json:1: .* nested too deeply/);
+});
+
 it("the schema has the parser's keys", () => {
   expect(Object.keys(schema.properties)).toEqual(ROOT_KEYS);
   expect(Object.keys(schema.definitions.program.properties)).toEqual(ENTRY_KEYS);

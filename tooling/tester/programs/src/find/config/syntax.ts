@@ -25,13 +25,26 @@ const PROBLEMS: { readonly [code in ReturnType<typeof printParseErrorCode>]?: st
  */
 export function parseSyntax(text: string): Node | undefined {
   const errors: ParseError[] = [];
-  const root = parseTree(text, errors, { allowTrailingComma: true, allowEmptyContent: true });
+  const root = parseRoot(text, errors);
   const [first] = errors;
   if (first === undefined) return root;
   const token = text.slice(first.offset, first.offset + first.length);
   const code = printParseErrorCode(first.error);
   const problem = code === "CommaExpected" ? `A comma is missing before ${token}.` : PROBLEMS[code];
   throw createConfigError(findLine(text, first.offset), problem ?? describeSymbol(token));
+}
+
+function parseRoot(text: string, errors: ParseError[]): Node | undefined {
+  try {
+    return parseTree(text, errors, { allowTrailingComma: true, allowEmptyContent: true });
+  } catch (error) {
+    // The parser is recursive, so it overflows the stack.
+    if (!(error instanceof RangeError)) throw error;
+    throw createConfigError(
+      1,
+      'Lists or objects are nested too deeply. Expected { "parts": { "1": { "bin": "./echo" } } }.',
+    );
+  }
 }
 
 function describeSymbol(token: string): string {
