@@ -20,8 +20,7 @@ import { extractScript } from "@gossip-glomers/runner/shrink/extract-script";
 import { removeOperations } from "@gossip-glomers/runner/shrink/simplify";
 import { Trials } from "@gossip-glomers/runner/shrink/trials";
 import { milliseconds } from "@gossip-glomers/simulator";
-import { isClient, printReceivedLine, replaceSecrets } from "@gossip-glomers/trace";
-import { listSecrets } from "@gossip-glomers/trace/store";
+import { isClient, printReceivedLine, replaceSecrets, toReference } from "@gossip-glomers/trace";
 import type { Context } from "../terminal/context.ts";
 import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import { repeatsMistake } from "./recheck.ts";
@@ -40,7 +39,7 @@ export async function writeMinimalInput(
   node: string,
   checked: CheckedRun,
   program: Executable,
-  { output, directory, interruption }: Context,
+  { output, directory, interruption, argv }: Context,
 ): Promise<ExitCode> {
   // Give up if the first finding is a broken invariant. The search must reproduce that finding, but cannot
   // evaluate invariants.
@@ -83,7 +82,7 @@ export async function writeMinimalInput(
   const file = join(checked.directory, "wrong.jsonl");
   const text = requests.map(({ message }) => printReceivedLine(message)).join("\n");
   writeFileSync(file, `${text}\n`);
-  const command = formatCommand(program);
+  const command = formatCommand(program, [...argv, ...recordedArguments(checked).flat()]);
   output.print(
     `${node} still fails with these ${requests.length} lines:\n\n${text}\n\n` +
       `It prints\n  ${formatOutput(node, minimal.wrongOutput)}\n` +
@@ -132,8 +131,11 @@ async function findMinimalFailure(
   return null;
 }
 
-function formatCommand({ file, args, env = {} }: Executable): string {
-  const secrets = listSecrets(process.env);
+/** Hides the variables that the given words refer to, because the executable contains their values. */
+function formatCommand({ file, args, env = {} }: Executable, words: readonly string[]): string {
+  const secrets = Object.entries(process.env)
+    .map(([name, value = ""]) => ({ name, value }))
+    .filter(({ name, value }) => value !== "" && words.some((word) => word.includes(toReference(name))));
   const hide = (word: string): string => replaceSecrets(word, secrets);
   const variables = Object.entries(env).map(([name, value = ""]) => `${name}=${hide(value)}`);
   const prefix = variables.length === 0 ? [] : ["env", ...variables];

@@ -13,8 +13,8 @@ import {
 import { SWEEP_FAULTS, Swarm, type SweepRange } from "@gossip-glomers/runner/sweep/swarm";
 import { assertInvariants } from "@gossip-glomers/runner/workload/load-invariants";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
-import { hideSecrets, splitQuotedCommand } from "@gossip-glomers/trace";
-import { listSecrets } from "@gossip-glomers/trace/store";
+import { splitQuotedCommand } from "@gossip-glomers/trace";
+import { hideSecrets } from "@gossip-glomers/trace/store";
 import type * as api from "./api.ts";
 
 type Options = api.SimulateOptions<api.AnyWorkload>;
@@ -121,7 +121,8 @@ function toSweepRange(file: string | null, options: Options): SweepRange {
   const { workload, nodes = [1, 2, 3, 5], faults = [], latency = [0, 10, 100] } = options;
   const { rate = 20, timeLimit = 10 } = options;
   const clients = `${getDefaultClientsPerNode(typeof workload === "string" ? workload : workload.name)}n`;
-  const words = hideSecrets(splitQuotedCommand(options.options ?? ""), listSecrets(process.env));
+  // The prefix keeps a typed credential from reaching the nodes of the caller's later tests under its own name.
+  const words = hideSecrets(splitQuotedCommand(options.options ?? ""), process.env, "TYPED_");
   // Only a module takes arguments.
   const end = file !== null && words.includes("--") ? words.indexOf("--") : words.length;
   const flags = words.slice(0, end);

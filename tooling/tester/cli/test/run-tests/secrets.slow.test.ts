@@ -6,6 +6,7 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import { bin, createTestDirectory, environment, glomersInChild } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 
 const SECRET = "made-up-7f3a91 'x";
 const TEST = "test -w unique-ids --module node.mjs --node-count 1 --time-limit 1 --seed 1".split(" ");
@@ -22,9 +23,35 @@ export function server(node) {
   });
 }`;
 
+/** Loads `.env` as python-dotenv does, and changes the case of each echo. */
+const PYTHON_NODE = `
+import json, os, sys
+for entry in open(".env"):
+    name, value = entry.strip().split("=", 1)
+    os.environ.setdefault(name, value)
+
+def handle(body):
+    token = os.environ["API_TOKEN"]
+    if body["type"] == "init":
+        return {"type": "init_ok"}
+    return {"type": "echo_ok", "echo": body["echo"].lower()}
+
+for line in sys.stdin:
+    m = json.loads(line)
+    reply = {**handle(m["body"]), "in_reply_to": m["body"]["msg_id"]}
+    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": reply}), flush=True)
+`.trimStart();
+
 function createProject(): string {
   const { path } = createTestDirectory();
   writeFileSync(join(path, "node.mjs"), SERVER);
+  return path;
+}
+
+function createPythonProject(): string {
+  const { path } = createTestDirectory();
+  writeFileSync(join(path, "node.py"), PYTHON_NODE);
+  writeFileSync(join(path, ".env"), "API_TOKEN=made-up-7f3a91\n");
   return path;
 }
 
@@ -52,7 +79,7 @@ test("a listing names the variable instead of showing its value", async () => {
 });
 
 test.each([
-  { origin: "an exported variable", env: { VAULT: SECRET }, name: "VAULT" },
+  { origin: "an exported variable", env: { VAULT_TOKEN: SECRET }, name: "VAULT_TOKEN" },
   { origin: "the command line", env: {}, name: "API_TOKEN" },
 ])(
   "a value from $origin reaches the nodes through --env, and the run can be repeated",
@@ -70,7 +97,7 @@ test.each([
     expect(out).not.toContain("7f3a91");
 
     const again = readAgain(folder);
-    expect(again).toContain(`--env API_TOKEN="$${name}"`);
+    expect(again).toContain(`--env API_TOKEN="\${${name}?}"`);
     const script = `"$0" "$1" ${again.slice(again.indexOf(" test "))} >/dev/null; echo $?`;
     const options = { cwd: folder, env: { ...environment, [name]: SECRET }, encoding: "utf8" } as const;
     expect(execFileSync("/bin/sh", ["-c", script, process.execPath, bin], options)).toBe(
@@ -87,15 +114,46 @@ test.each([
   },
 );
 
+test.runIf(canTest("python3"))("neither a value from .env nor a typed credential is stored", async () => {
+  const folder = createPythonProject();
+  const typed = ["DB_PASS=pass-7f3a91", "STRIPE_KEY=key-7f3a91", "DATABASE_URL=postgres://u:7f3a91@db/x"];
+  const flags = ["--module", "node.py", "--seed", "1", ...typed.flatMap((variable) => ["--env", variable])];
+  const env = { XDG_STATE_HOME: join(folder, "state") };
+  const { code, out } = await glomersInChild(env, folder, "challenges", "1", ...flags);
+  expect(code).toBe(exitCode.failed);
+  expect(out).not.toContain("7f3a91");
+  expect(readFileSync(join(folder, "store/latest/code.json"), "utf8")).toContain("$API_TOKEN");
+  expect(listLeakingFiles(folder)).toEqual([join(folder, ".env")]);
+});
+
+test.runIf(canTest("python3"))(
+  "a typed argument does not become a variable with the same value",
+  async () => {
+    const folder = createPythonProject();
+    const env = { NODE_ENV: "production", XDG_STATE_HOME: join(folder, "state") };
+    const course = ["challenges", "1", "--virtual", "--seed", "1"];
+    await glomersInChild(env, folder, ...course, "--module", "node.py", "--", "--profile", "production");
+    await glomersInChild({ ...env, NODE_ENV: undefined }, folder, ...course, "--save");
+    expect(readFileSync(join(folder, "glomers.json"), "utf8")).toContain('["--profile", "production"]');
+    expect(readAgain(folder)).toContain("-- --profile production");
+  },
+);
+
 test("results and remembered programs refer to the variable", async () => {
   const folder = createProject();
-  const env = { VAULT: SECRET, XDG_STATE_HOME: join(folder, "state") };
+  const env = { VAULT_TOKEN: SECRET, XDG_STATE_HOME: join(folder, "state") };
   const flags = ["--module", "node.mjs", "--env", `API_TOKEN=${SECRET}`];
   const named = await glomersInChild(env, folder, "challenges", "2", "--virtual", ...flags);
   const remembered = await glomersInChild(env, folder, "challenges", "2", "--virtual");
   expect([named.code, remembered.code]).toEqual([exitCode.failed, exitCode.failed]);
-  expect(remembered.out).toContain('API_TOKEN="$VAULT"');
-  const unset = await glomersInChild({ ...env, VAULT: undefined }, folder, "challenges", "2", "--virtual");
+  expect(remembered.out).toContain(`API_TOKEN="\${VAULT_TOKEN?}"`);
+  const unset = await glomersInChild(
+    { ...env, VAULT_TOKEN: undefined },
+    folder,
+    "challenges",
+    "2",
+    "--virtual",
+  );
   expect(unset.code).toBe(exitCode.badArguments);
   expect(named.out + remembered.out).not.toContain("7f3a91");
   expect(listLeakingFiles(folder)).toEqual([]);

@@ -28,7 +28,7 @@ it("a stored choice of one of our solutions is ignored, and a user's is not", ()
   expect(listRememberedPrograms(place)).toEqual(own);
 });
 
-it("a stored value is read as a reference while a variable has it, and as itself otherwise", () => {
+it("a stored credential is read as a reference, and keeps its value even if no variable has it", () => {
   const createWithToken = (token: string): RememberedProgram => ({
     row: "1",
     workload: "echo",
@@ -47,5 +47,6 @@ it("a stored value is read as a reference while a variable has it, and as itself
   expect(listRememberedPrograms(exporting)).toEqual([createWithToken(toReference("API_TOKEN"))]);
 
   rememberPrograms([createEntry("3a", "mine")], exporting);
-  expect(listRememberedPrograms(place)).toContainEqual(createWithToken("made-up-7f3a91"));
+  expect(listRememberedPrograms(place)).toContainEqual(createWithToken(toReference("API_TOKEN")));
+  expect(place.env).toMatchObject({ API_TOKEN: "made-up-7f3a91" });
 });

@@ -9,9 +9,8 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
-import { hideSecrets, type Secret } from "@gossip-glomers/trace";
 import { writeAtomically } from "@gossip-glomers/trace/file-system";
-import { listSecrets } from "@gossip-glomers/trace/store";
+import { hideSecrets } from "@gossip-glomers/trace/store";
 import type { Place } from "../place.ts";
 import { isInOurSolution } from "./our-solutions.ts";
 
@@ -23,20 +22,20 @@ export interface RememberedProgram {
 }
 
 /**
- * Returns the programs newest first. A file from an older release may contain the values of variables, which
+ * Returns the programs newest first. A file from an older release may contain credentials, which
  * must not reach a report, so they are replaced as they would be on the command line.
  */
 export function listRememberedPrograms(place: Place): readonly RememberedProgram[] {
-  const secrets = listSecrets(place.env);
   return readRecord(place).map((entry) => ({
     ...entry,
-    subject: hideSubjectSecrets(entry.subject, secrets),
+    subject: hideSubjectSecrets(entry.subject, place),
   }));
 }
 
-function hideSubjectSecrets(subject: Subject, secrets: readonly Secret[]): Subject {
-  const hide = (flag: string, value: string): string => hideSecrets([flag, value], secrets)[1] ?? value;
+function hideSubjectSecrets(subject: Subject, place: Place): Subject {
+  const hide = (flag: string, value: string): string => hideSecrets([flag, value], place.env)[1] ?? value;
   const { kind, file, args, build, env } = subject;
+  // Start with the variables, because their credentials may also occur in the other settings.
   const variables = Object.entries(env ?? {}).map(([name, value]) => [
     name,
     hide("--env", `${name}=${value}`).slice(`${name}=`.length),

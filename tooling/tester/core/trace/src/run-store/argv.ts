@@ -15,10 +15,13 @@ export function splitAtUnquotedSpaces(text: string): readonly string[] {
   return text.match(new RegExp(String.raw`(?:${QUOTED_PART.source}|\S)+`, "g")) ?? [];
 }
 
-/** Splits a command whose words `shellQuote` has quoted. Each `"$NAME"` becomes a reference again. */
+/**
+ * Splits a command whose words `shellQuote` has quoted. Each `"${NAME?}"` becomes a reference again, as does
+ * `"$NAME"`, which older stored runs contain.
+ */
 export function splitQuotedCommand(line: string): readonly string[] {
   const restoreReference = (part: string): string => {
-    const name = /^"\$([A-Za-z_]\w*)"$/.exec(part)?.[1];
+    const name = /^"\$\{?([A-Za-z_]\w*)(\?\})?"$/.exec(part)?.[1];
     return name === undefined ? part : toReference(name);
   };
   return splitShellWords(line.replace(QUOTED_PART, restoreReference));
@@ -57,15 +60,15 @@ export function flagValue(argv: readonly string[], names: readonly string[]): st
 const SAFE_WORD = /^[\w@%+:,./-][\w@%+=:,./-]*$/;
 
 /**
- * Quotes a word for a POSIX shell, and writes each reference to a variable as `"$NAME"`. `splitQuotedCommand` is
- * the inverse.
+ * Quotes a word for a POSIX shell, and writes each reference to a variable as `"${NAME?}"`. If the variable is
+ * not set, the shell then names it and stops, instead of passing an empty value. `splitQuotedCommand` is the inverse.
  */
 export function shellQuote(word: string): string {
   if (word === "") return "''";
   return mapPieces(
     word,
     (literal) => literal && quoteLiteral(literal),
-    (name) => `"$${name}"`,
+    (name) => `"\${${name}?}"`,
   );
 }
 

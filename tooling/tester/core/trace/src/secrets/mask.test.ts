@@ -8,6 +8,8 @@ const mask = createMask([
   { name: "URL", value: "made-up-7f3a91@example" },
   { name: "LONG", value: LONG },
   { name: "AWKWARD", value: AWKWARD },
+  { name: "QUOTED", value: `a'b"c&d-7f3a91` },
+  { name: "EMOJI", value: "mäde-up-😀-7f3a91" },
   { name: "SETTINGS", value: '{"user":"made-up"}' },
 ]);
 
@@ -22,6 +24,10 @@ test.each([
   ["a value in encoded JSON", JSON.stringify(JSON.stringify([AWKWARD])), '"[\\"$AWKWARD\\"]"'],
   ["a Go string", '"pä"ss\\wörd 7f3a91"', '"$AWKWARD"'],
   ["Python bytes", String.raw`b'p\xc3\xa4"ss\\w\xc3\xb6rd\n7f3a91'`, "b'$AWKWARD'"],
+  ["Python bytes with both quotes", String.raw`b'a\'b"c&d-7f3a91'`, "b'$QUOTED'"],
+  ["Python's JSON", JSON.stringify(String.raw`"p\u00e4\"ss\\w\u00f6rd\n7f3a91"`), '"\\"$AWKWARD\\""'],
+  ["Go's JSON", String.raw`"a'b\"c\u0026d-7f3a91"`, '"$QUOTED"'],
+  ["a string that is cut inside a character", String.raw`"mäde-up-\ud83d…"`, String.raw`"$EMOJI\ud83d…"`],
 ])("masks %s", (_, text, masked) => {
   expect(mask(text)).toBe(masked);
 });

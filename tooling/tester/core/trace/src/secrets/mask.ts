@@ -1,8 +1,11 @@
 /** Replaces secrets with `$NAME` in text that a language's recorder or runtime has printed. */
 import { MIN_SECRET_LENGTH, type Secret } from "./references.ts";
 
-/** Every recorder ends a truncated string with an ellipsis, just inside or outside the closing quote. */
-const TRUNCATION = /^(…["`]|["']…)/;
+/**
+ * Every recorder ends a truncated string with an ellipsis, just inside or outside the closing quote. JavaScript's may
+ * cut a surrogate pair in half.
+ */
+const TRUNCATION = /(\\ud...)?(…["`]|["']…)/y;
 
 /** Returns a function that masks whole secrets, and the start of a secret at the end of a truncated string. */
 export function createMask(secrets: readonly Secret[]): (text: string) => string {
@@ -27,17 +30,32 @@ export function createMask(secrets: readonly Secret[]): (text: string) => string
   };
 }
 
+/** A node may hold a secret as it is or encoded as JSON, and its recorder then escapes that text in its own way. */
 function listPrintedForms(value: string): ReadonlySet<string> {
-  const escapeAsJson = (text: string): string => JSON.stringify(text).slice(1, -1);
-  const inString = escapeAsJson(value);
-  const inEncodedJson = escapeAsJson(inString);
-  const inGoString = value.replace(/\p{Cc}/gu, " ");
-  const inPythonBytes = inString
-    .replaceAll('\\"', '"')
-    .replace(/\P{ASCII}/gu, (character) =>
-      Array.from(new TextEncoder().encode(character), (byte) => `\\x${byte.toString(16)}`).join(""),
-    );
-  return new Set([value, inString, inEncodedJson, inGoString, inPythonBytes]);
+  const json = escapeAsJson(value);
+  const pythonJson = json.replace(/[^ -~]/g, toUnicodeEscape);
+  const goJson = json.replace(/[&<>]/g, toUnicodeEscape);
+  const forms = new Set<string>();
+  for (const held of new Set([value, json, pythonJson, goJson])) {
+    const inString = escapeAsJson(held);
+    const inGoString = held.replace(/\p{Cc}/gu, " ");
+    const inPythonBytes = inString.replaceAll('\\"', '"').replace(/\P{ASCII}/gu, toByteEscapes);
+    const inSingleQuotes = inPythonBytes.replaceAll("'", "\\'");
+    for (const form of [held, inString, inGoString, inPythonBytes, inSingleQuotes]) forms.add(form);
+  }
+  return forms;
+}
+
+function escapeAsJson(text: string): string {
+  return JSON.stringify(text).slice(1, -1);
+}
+
+function toUnicodeEscape(codeUnit: string): string {
+  return `\\u${codeUnit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+}
+
+function toByteEscapes(character: string): string {
+  return Array.from(new TextEncoder().encode(character), (byte) => `\\x${byte.toString(16)}`).join("");
 }
 
 interface Match {
@@ -50,8 +68,8 @@ function findLongestMatch(text: string, start: number, forms: readonly Secret[])
   for (const { name, value } of forms) {
     let length = 0;
     while (length < value.length && text[start + length] === value[length]) length++;
-    const end = start + length;
-    const isMatch = length === value.length || TRUNCATION.test(text.slice(end, end + 2));
+    TRUNCATION.lastIndex = start + length;
+    const isMatch = length === value.length || TRUNCATION.test(text);
     if (isMatch && length > (longest?.length ?? 0)) longest = { name, length };
   }
   return longest;

@@ -40,7 +40,7 @@ import {
   type SourceLocation,
   type TimerOrigin,
 } from "@gossip-glomers/trace";
-import { listSecrets } from "@gossip-glomers/trace/store";
+import { findSecrets } from "../files/find-secrets.ts";
 import { findWidestReach, type IoReach } from "./io-reach.ts";
 import type { MachineView } from "./machine-view.ts";
 import { MemoryDisk } from "./memory-disk.ts";
@@ -461,5 +461,5 @@ class VirtualNode implements HostedNode, SimulatedSystem {
 
 /** The description of an unsupported call may quote its arguments, such as an address from the environment. */
 function maskSecrets(description: string): string {
-  return createMask(listSecrets(process.env))(description);
+  return createMask(findSecrets([process.cwd()]))(description);
 }
