@@ -92,10 +92,7 @@ export async function runIntoStore(
     try {
       const { outcome, repeatedEvents } = explained;
       if (repeatedEvents !== undefined) store.replaceTrace(outcome.events.slice(0, repeatedEvents));
-      if (run.longLogs !== undefined) store.replaceLogs(run.longLogs);
-      store.saveFiles(listFiles(explained));
-      store.finish(explained.outcome.results);
-      return store.directory;
+      return finishStore(store, explained);
     } finally {
       store.close();
     }
@@ -126,13 +123,18 @@ export function storeRun(run: CompletedRun, storeConfig: StoreConfig): string {
   const store = openStore(run, run.again, storeConfig);
   try {
     for (const event of run.outcome.events) store.write(event);
-    if (run.longLogs !== undefined) store.replaceLogs(run.longLogs);
-    store.saveFiles(listFiles(run));
-    store.finish(run.outcome.results);
-    return store.directory;
+    return finishStore(store, run);
   } finally {
     store.close();
   }
+}
+
+/** Writes everything except the events, and returns the run's folder. */
+function finishStore(store: RunStore, run: CompletedRun): string {
+  if (run.longLogs !== undefined) store.replaceLogs(run.longLogs);
+  store.saveFiles(listFiles(run));
+  store.finish(run.outcome.results);
+  return store.directory;
 }
 
 function listFiles(run: CompletedRun): readonly SavedFile[] {
