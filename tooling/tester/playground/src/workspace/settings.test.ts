@@ -77,6 +77,14 @@ test.each([
   expect(getOption(options, "--at")).toBe(partition);
 });
 
+test.each(["n2", "n0 n1", "n2->n3 n3->n2"])("a cut of %s survives a change to two nodes and back", (cut) => {
+  const initial = { options: `--node-count 5 --time-limit 10 --at '2-6s cut ${cut}'`, seed: 1 };
+  const small = withSetting(initial, findSetting("Nodes"), 2);
+  const restored = withSetting(small, findSetting("Nodes"), 5);
+  expect(getOption(small.options, "--at")).toBe("2-6s cut n1");
+  expect(getOption(restored.options, "--at")).toBe("2-6s cut n1");
+});
+
 test("the controls know an official test's random partitions, and do not guess its latency", () => {
   const options = getOfficialOptions(getStep("2"));
   expect(hasPartitions(options)).toBe(true);

@@ -103,13 +103,18 @@ function scaleTimes(line: string, factor: number): string {
   return line.replace(TIMES, (times) => times.replace(/[\d.]+/g, scale));
 }
 
-/** Removes the missing nodes from a partition. Returns null if the line no longer applies. */
+/**
+ * Removes the missing nodes from a partition. If the rest would cut nothing, isolates the last node instead,
+ * because a broken node could pass without the partition. Returns null if the line no longer applies.
+ */
 function fitNodes(line: string, nodes: readonly string[]): string | null {
   const hasOnlyKnownNodes = (text: string): boolean =>
     (text.match(/\bn\d+\b/g) ?? []).every((name) => nodes.includes(name));
   const [times, verb, ...targets] = line.split(" ");
   if (verb !== "cut") return hasOnlyKnownNodes(line) ? line : null;
+  if (nodes.length === 1) return null;
   const kept = targets.filter(hasOnlyKnownNodes);
   const cutsNothing = kept.length === 0 || nodes.every((node) => kept.includes(node));
-  return cutsNothing ? null : [times, verb, ...kept].join(" ");
+  const side = cutsNothing ? nodes.slice(-1) : kept;
+  return [times, verb, ...side].join(" ");
 }
