@@ -14,6 +14,7 @@ browserTest(
   async () => {
     const { page, errors } = await openPage(`${PAGE_URL}#3b`);
     await waitForStatus(page, matchNeverReceived("n1", "n2", "n3", "n4"));
+    expect(await page.locator(".lesson").textContent()).toContain("Nodes share no memory");
     expect(await page.locator(".lesson").textContent()).not.toContain("node.send");
     for (const stage of ["Question", "Idea", "API", "Solution"]) {
       await page.getByRole("button", { name: `of 4: ${stage}` }).click();
@@ -26,6 +27,7 @@ browserTest(
     await page.locator(".grade", { hasText: "Solved. This node passes the official test" }).waitFor();
     await page.locator(".step-summary", { hasText: /flooding.*packages\/broadcast/ }).waitFor();
     await waitForStatus(page, /^Solved/);
+    expect(await page.locator(".lesson").textContent()).not.toContain("Nodes share no memory");
     await page.getByRole("button", { name: "(slowest)" }).click();
     await page.locator(".way", { hasText: /on all nodes after \d+ ms/ }).waitFor();
     await page.getByRole("button", { name: "Next: 3c" }).click();

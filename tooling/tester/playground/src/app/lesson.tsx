@@ -75,7 +75,7 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
       {tab === "Task" && (
         <>
           {hasSeveralSteps && title}
-          <Task {...taskProps} hintCount={hintCount} onRevealHint={revealHint} />
+          <Task {...taskProps} isSolved={isSolved(step)} hintCount={hintCount} onRevealHint={revealHint} />
           {children}
         </>
       )}

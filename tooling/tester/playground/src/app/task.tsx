@@ -17,6 +17,8 @@ export interface TaskProps {
 }
 
 interface Props extends TaskProps {
+  /** A solved step leaves out the text about what is wrong with its starter code. */
+  readonly isSolved: boolean;
   readonly hintCount: number;
   readonly onRevealHint: () => void;
 }
@@ -33,7 +35,7 @@ export function Task(props: Props): JSX.Element {
         <Markup text={goal} />
       </p>
       {limits.length > 0 && <Limits limits={limits} hasPartition={hasPartition} />}
-      {!isExternalProgram && (
+      {!isExternalProgram && !props.isSolved && (
         <p>
           <Markup text={step.starterText} />
         </p>
@@ -47,6 +49,12 @@ export function Task(props: Props): JSX.Element {
       />
       <details class="conditions">
         <summary>To pass</summary>
+        {isExternalProgram && (
+          <p class="aside">
+            <code>glomers challenges {step.id}</code> checks these conditions. This page checks only the
+            validity and the limits of one run.
+          </p>
+        )}
         <ul>
           {getPart(step).conditions.map(({ id, text, details = "" }) => (
             <li key={id}>
