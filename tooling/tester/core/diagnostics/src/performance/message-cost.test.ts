@@ -63,8 +63,18 @@ test("reports a retry only if it was sent before a reply could arrive", () => {
     const run = runOfEvents([broadcastOf7, ...sendWithLatency100(1, 0), ...sendWithLatency100(2, at)]);
     return render(explainMessageCost(run, ["n0", "n1"]));
   };
-  expect(explainRetryAt(150)).toContain("1 of 2 requests were retries, sent before a reply could arrive.");
+  expect(explainRetryAt(150)).toContain("1 of 2 requests repeated an earlier one before its reply");
   expect(explainRetryAt(250)).not.toContain("retries");
+});
+
+test("does not call a duplicate without a msg_id a retry", () => {
+  const copies = [0, 1].flatMap((id): readonly TraceEvent[] => [
+    { kind: "send", at: 0, id, src: "n0", dest: "n1", body: { type: "tell", value: 7 } },
+    { kind: "recv", at: 100, id },
+  ]);
+  expect(render(explainMessageCost(runOfEvents([broadcastOf7, ...copies]), NODES))).not.toMatch(
+    /retries|reply/,
+  );
 });
 
 test("does not call a request redundant if it replaces one that was lost", () => {

@@ -123,15 +123,17 @@ function explainWaste(
 }
 
 /**
- * Counts retries that were sent before a reply could have arrived. A round trip is estimated as twice the
- * earlier request's latency.
+ * Counts requests that repeat an earlier one before its reply could have arrived. A round trip is estimated as
+ * twice the earlier request's latency.
  */
 function countEarlyRetries(run: Run, requests: readonly SendEvent[]): number {
   const replyDueAt = new Map<string, Nanoseconds>();
   let count = 0;
   for (const { id, at, src, dest, body } of requests) {
     // A retry has a new msg_id, but is otherwise the same request on the same link.
-    const { msg_id: _msgId, ...payload } = isExactRecord(body) ? body : {};
+    const { msg_id: msgId = null, ...payload } = isExactRecord(body) ? body : {};
+    // Skip a message without a msg_id, because its sender waits for no reply.
+    if (msgId === null) continue;
     const key = `${src} ${dest} ${printExactJson(payload)}`;
     if (at < (replyDueAt.get(key) ?? 0)) count++;
     const deliveredAt = run.deliveries.get(id);

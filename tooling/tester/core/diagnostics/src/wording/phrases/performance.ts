@@ -60,8 +60,8 @@ export const PERFORMANCE_WORDING = {
     `${count} of ${total} messages between nodes carried no value (not counting replies).`,
   "advice-send-nothing-when-idle": "Skip the message when there are no values to send.",
   "early-retries": ({ count, total }: Share): string =>
-    `${count} of ${total} requests were retries, sent before a reply could arrive.`,
-  "advice-wait-before-resending": "Wait longer before you retry.",
+    `${count} of ${total} requests repeated an earlier one before its reply could arrive.`,
+  "advice-wait-before-resending": "If they are retries, wait longer before you send them.",
   "value-sent-repeatedly": ({ from, to, value, count }: LinkCount & { readonly value: number }): string =>
     `${from} sent value ${value} to ${to} in ${count} messages.`,
   "advice-one-request-per-node": "One request per value and node is enough, and these nodes sent more.",

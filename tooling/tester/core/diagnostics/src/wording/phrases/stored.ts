@@ -17,7 +17,7 @@ interface InferredTotal {
 }
 
 const UNQUOTED_LINES: Readonly<Record<UnquotedLine, string>> = {
-  body: "Maelstrom's log does not quote the line.",
+  body: "Maelstrom's log does not quote the line with this message.",
   "no-object":
     "Maelstrom's log does not quote the line, which began with a number, a string, a boolean or a list.",
   empty: "Maelstrom's log does not quote the line, which was empty, or had only {}, [] or null.",
@@ -74,7 +74,7 @@ export const STORED_RUN_WORDING = {
   "advice-build-typescript":
     "Node runs TypeScript only if each import names its .ts file, and there are no enums or parameter properties. Otherwise, build the program, and test the built file.",
   "advice-run-typescript":
-    "This version of Node.js cannot run TypeScript. Use 26.13 or newer, or compile the program with tsc.",
+    "The Node.js that ran the program cannot run TypeScript. Use 26.13 or newer, or compile the program with tsc.",
   "too-few-clients": "It has too few clients for its workload.",
   "advice-double-concurrency":
     "Without -w, Maelstrom runs the workload lin-kv. If you meant another, name it with -w. For lin-kv, add --concurrency 2n.",
