@@ -66,7 +66,8 @@ const CONDITIONS = {
   },
   replies: {
     text: "Every node serves every type of request, and never replies late.",
-    details: "A client waits 5 s. Single requests may fail or time out, but not those that end the test.",
+    details:
+      "A client waits 5 s. It may get an error or no reply at all to a single request, but never a reply after it has given up. The requests that end the test must succeed.",
     checks: REPLY_CHECKS,
   },
   availability: {
