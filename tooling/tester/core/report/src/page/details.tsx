@@ -1,6 +1,13 @@
 /** Panels with the details of one message or operation: its endpoints, its times, and its JSON. */
 import { formatDuration, formatTime, type StoryStep } from "@gossip-glomers/diagnostics";
-import { type Run, type SendEvent, senderOf, viewReceivedBody } from "@gossip-glomers/trace";
+import {
+  type Nanoseconds,
+  type OperationEvent,
+  type Run,
+  type SendEvent,
+  senderOf,
+  viewReceivedBody,
+} from "@gossip-glomers/trace";
 import type { ComponentChildren, JSX } from "preact";
 import { useContext } from "preact/hooks";
 import { formatSource } from "../format.ts";
@@ -87,7 +94,7 @@ export function OperationDetails({ index, run, hidesSource = false }: OperationP
     <Panel title={`Operation ${index}`}>
       {event !== undefined && (
         <p>
-          {event.client} at {event.node}, {formatTime(start)}
+          {describeStart(event, start)}
           {reply !== undefined && `, took ${formatDuration(event.at - start)}`}
         </p>
       )}
@@ -101,6 +108,12 @@ export function OperationDetails({ index, run, hidesSource = false }: OperationP
       )}
     </Panel>
   );
+}
+
+/** A history or Maelstrom's log may name neither the client nor the node. */
+function describeStart({ client = "a client", node }: OperationEvent, start: Nanoseconds): string {
+  const time = formatTime(start);
+  return node === undefined ? `at ${time}` : `${client} at ${node}, ${time}`;
 }
 
 interface BodyProps {

@@ -76,15 +76,14 @@ export function RunExplorer(props: Props): JSX.Element {
     onSelect({ window: clampSpan(around, tracks.extent) });
     document.getElementById("run")?.scrollIntoView({ behavior: "smooth" });
   };
+  const hasTimeline = tracks.extent.to > 0 && !data.isUntimed;
+  const onShowTime = hasTimeline ? showTime : null;
   return (
     <>
       <section id="run">
         <h2>Timeline</h2>
-        {tracks.extent.to === 0 || data.isUntimed ? (
-          <p class="lead">
-            There is no timeline, because{" "}
-            {data.isUntimed ? "the history has no times" : "the run's messages were not recorded"}.
-          </p>
+        {!hasTimeline ? (
+          <p class="lead">There is no timeline, because {explainMissingTimeline(data, run)}.</p>
         ) : (
           <ErrorBoundary name="The timeline">
             <Toolbar
@@ -121,11 +120,11 @@ export function RunExplorer(props: Props): JSX.Element {
               run={run}
               followedId={props.stepMessage}
               window={selection.window}
-              onShowTime={showTime}
+              onShowTime={onShowTime}
             />
           </ErrorBoundary>
           <ErrorBoundary name="The logs">
-            <LogSection run={run} untimedLogs={data.logs} window={selection.window} onShowTime={showTime} />
+            <LogSection run={run} untimedLogs={data.logs} window={selection.window} onShowTime={onShowTime} />
           </ErrorBoundary>
           {data.replay !== null && <CommandSection heading="Repeat this run" hint={data.replay} />}
           {data.debug !== null && <CommandSection heading="Debug one node" hint={data.debug} />}
@@ -146,4 +145,10 @@ function chooseInitialSpan(tracks: Tracks, propagation: Propagation | null, show
   }
   const firstHidden = showsSuccess ? tracks.messages[INITIAL_MESSAGE_COUNT] : undefined;
   return firstHidden === undefined ? tracks.extent : { from: 0, to: firstHidden.sentAt };
+}
+
+function explainMissingTimeline({ isUntimed }: PageData, { messages }: Run): string {
+  if (isUntimed) return "the history has no times";
+  const hasMessages = [...messages.values()].length > 0;
+  return hasMessages ? "nothing was recorded after time 0" : "the run's messages were not recorded";
 }

@@ -12,7 +12,8 @@ import { type Column, VirtualTable } from "./virtual-table.tsx";
 export interface TimelineLink {
   /** The time span that the user has zoomed into. The table scrolls to it. */
   readonly window: Span | null;
-  readonly onShowTime: (at: Nanoseconds) => void;
+  /** Null if the page has no timeline. */
+  readonly onShowTime: ((at: Nanoseconds) => void) | null;
 }
 
 /** `at` is optional because Maelstrom does not timestamp log lines. */
@@ -60,7 +61,7 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
   }, [window]);
 
   const showInTimeline = ({ at }: Row): void => {
-    if (at !== undefined) onShowTime(at);
+    if (at !== undefined) onShowTime?.(at);
   };
   return (
     <>
@@ -79,7 +80,7 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
           {rows !== props.rows && `${groupDigits(rows.length)}${isComplete ? "" : "…"} of `}
           {groupDigits(props.rows.length)} {noun}
         </span>
-        {selectedRow?.at !== undefined && (
+        {onShowTime !== null && selectedRow?.at !== undefined && (
           <span class="keys">double-click or Enter: show in the timeline</span>
         )}
       </div>
