@@ -1,5 +1,5 @@
 /** Runs a single test, and explains its result. */
-import { runIntoStore, type StoreConfig } from "../run/run-and-store.ts";
+import { runAndStoreLive, type StoreConfig } from "../run/run-and-store.ts";
 import { type CompletedRun, defersSourceLines, type RunControls, runForVerdict } from "../run/run-test.ts";
 import type { Test } from "../run/test.ts";
 import { type Explanation, explainFailure, type SmallRunOptions } from "./explain-failure.ts";
@@ -28,7 +28,7 @@ export async function runAndStore(
 ): Promise<Explanation & { readonly folder: string }> {
   const { onVerdict, smallRun, ...controls } = config;
   const omitsSourceLines = defersSourceLines(test.subject);
-  const unsaved = await runIntoStore(test, { ...controls, omitsSourceLines }, storeConfig);
+  const unsaved = await runAndStoreLive(test, { ...controls, omitsSourceLines }, storeConfig);
   const store = (run: CompletedRun) => ({ folder: unsaved.save(run) });
   try {
     return await explainFailure(unsaved.run, { signal: controls.signal, onVerdict, store, smallRun });

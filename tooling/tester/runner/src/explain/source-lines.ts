@@ -9,7 +9,7 @@ import { addStepSource, type Finding, findLabelledMessage } from "@gossip-glomer
 import { getStatus, hasFailed, type RunOutcome, type RunResult } from "@gossip-glomers/engine";
 import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
 import { createSendEvent, type Run, type TraceEvent, traceLine } from "@gossip-glomers/trace";
-import { type CompletedRun, execute, type RunControls } from "../run/run-test.ts";
+import { type CompletedRun, type RunControls, runOnHost } from "../run/run-test.ts";
 import { vary } from "../run/test.ts";
 
 /**
@@ -48,13 +48,13 @@ export async function withSourceLines(
       countCitedEvents(traced, findings, status === "valid" ? MAX_EVENTS_FOR_WARNINGS : undefined),
     );
     if (maxEvents === 0) return run;
-    const partial = await execute(vary(run, {}), { ...controls, maxEvents });
+    const partial = await runOnHost(vary(run, {}), { ...controls, maxEvents });
     const start = partial.outcome.events.slice(0, maxEvents);
     if (!isSameRun(outcome.events.slice(0, maxEvents), start)) return run;
     const judged = copySourceLines(outcome.judged, start);
     return { ...run, outcome: { ...outcome, judged }, omitsSourceLines: false, repeatedEvents: maxEvents };
   }
-  const repeated = await execute(vary(run, {}), controls);
+  const repeated = await runOnHost(vary(run, {}), controls);
   // The repeat can differ if it was interrupted, or if the first run left state behind, for example in
   // `globalThis`.
   const isSame =

@@ -52,7 +52,7 @@ export interface UnsavedRun {
  * @param isWanted - pass this if the run may still be cancelled. Until it returns true, we buffer the events
  * and create no folder.
  */
-export async function runIntoStore(
+export async function runAndStoreLive(
   test: Test,
   controls: RunControls & { readonly again: string },
   storeConfig: StoreConfig,
@@ -105,7 +105,7 @@ export async function runIntoStore(
   return { run, save, close: save, discard };
 }
 
-/** Runs a test, and writes nothing unless it is saved. */
+/** Like `runAndStoreLive`, but writes nothing unless the caller saves the run. */
 export async function runInMemory(
   test: Test,
   controls: RunControls,

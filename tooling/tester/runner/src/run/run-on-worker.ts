@@ -6,7 +6,7 @@ import { judgeRecording } from "@gossip-glomers/engine";
 import type { ResolvedModule } from "@gossip-glomers/host/runtime";
 import type { JobListener } from "@gossip-glomers/host/worker/simulation-worker";
 import type { TraceEvent } from "@gossip-glomers/trace";
-import type { BaseRunConfig, Execution } from "./execution.ts";
+import type { BaseRunConfig, HostRun } from "./host-run.ts";
 import type {
   ExploreLimits,
   ExploreProgress,
@@ -24,7 +24,7 @@ import type {
 export type WorkerRunConfig = Omit<BaseRunConfig, "ready" | "scheduler">;
 
 /** Simulates one run on a worker, and judges it in this thread. */
-export async function runOnWorker(subject: ResolvedModule, config: WorkerRunConfig): Promise<Execution> {
+export async function runOnWorker(subject: ResolvedModule, config: WorkerRunConfig): Promise<HostRun> {
   const { run } = await performAndJudge(subject, createRunJob("run", subject, config), config);
   if (run === null) throw new Error("runOnWorker: the worker has sent no run");
   return run;
@@ -37,7 +37,7 @@ export async function runOnWorker(subject: ResolvedModule, config: WorkerRunConf
 export async function screenInWorker(
   subject: ResolvedModule,
   config: WorkerRunConfig,
-): Promise<Execution | PassedRun> {
+): Promise<HostRun | PassedRun> {
   const { run, passed } = await performAndJudge(subject, createRunJob("screen", subject, config), config);
   const result = passed ?? run;
   if (result === null) throw new Error("screenInWorker: the worker has sent no run");
@@ -50,7 +50,7 @@ export async function exploreInWorker(
   config: WorkerRunConfig,
   limits: ExploreLimits,
   onProgress: (progress: ExploreProgress) => void,
-): Promise<ExploreResult<Execution>> {
+): Promise<ExploreResult<HostRun>> {
   let latest: ExploreProgress = { states: 0, runs: 0 };
   const job: Job = {
     kind: "explore",
@@ -99,7 +99,7 @@ async function performAndJudge(
   job: Job,
   config: WorkerRunConfig,
   onExplored: (progress: ExploreProgress) => void = () => {},
-): Promise<JobSummary & { readonly run: Execution | null }> {
+): Promise<JobSummary & { readonly run: HostRun | null }> {
   const events: TraceEvent[] = [];
   const listener: JobListener<JobNote> = {
     onEvent(event) {

@@ -1,4 +1,4 @@
-/** The configuration and result types for executing one run on a host. */
+/** The configuration and result types of `runOnHost`. */
 import type { MachineLoad, RunConfig, RunOutcome } from "@gossip-glomers/engine";
 import type { IoReach } from "@gossip-glomers/host/simulation/io-reach";
 import type { SavedFile } from "@gossip-glomers/trace";
@@ -27,7 +27,7 @@ export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineL
   readonly onRestart?: (abandoned: RunOutcome) => void;
 }
 
-export interface Execution {
+export interface HostRun {
   readonly outcome: RunOutcome;
   /** Null in virtual time, which the machine's load does not affect. */
   readonly machineLoad: MachineLoad | null;

@@ -1,1 +1,0 @@
-export type { RunMonitor } from "@gossip-glomers/engine";
