@@ -2,19 +2,22 @@
  * Decides whether an extra test proves a bug. Validity alone is not enough: a correct node can get an unknown
  * or even invalid result if the run is too short, or its messages are slower than in the official test.
  */
-import { isAskedAgain, isWrongAnswer, mayFollowTimeout } from "@gossip-glomers/checkers";
+import { isWrongAnswer, mayFollowTimeout } from "@gossip-glomers/checkers";
 import type { TestOptions, UnexplainedOutcome, UnexplainedResult } from "@gossip-glomers/engine/data";
 import { hasFailed, isNodesFault, isServedOnlyAtEnd } from "@gossip-glomers/engine/data";
 import {
   bodyField,
   clientRequests,
   isClient,
+  type Nanoseconds,
   type Run,
   runOfEvents,
+  type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/trace";
 import { isOnlyLateAcrossPartitions } from "./consecutive-partitions.ts";
 import { lookup } from "./metrics.ts";
+import { findRecovery } from "./recovery.ts";
 
 /**
  * - `failed`: the program is wrong for the challenge.
@@ -46,13 +49,8 @@ export function judgeExtraTest(outcome: UnexplainedOutcome, options: Conditions)
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return isServedOnlyAtEnd(judged) ? "too short" : "passed";
   if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
-  if (
-    isStale &&
-    !judged.listAnomalies().some(isWrongAnswer) &&
-    (hasStorm || pollsSeqKv(judged) || pollsSeqKvUntilTimeout(judged) || waitsForSeqKvAtEnd(judged))
-  ) {
-    return "waits for seq-kv";
-  }
+  const mayBeWaiting = isStale && !judged.listAnomalies().some(isWrongAnswer);
+  if (mayBeWaiting && (hasStorm || keepsPollingSeqKv(judged.run))) return "waits for seq-kv";
   return !hasStorm && lacksOnlySuccess(judged) && hasAnsweredRequest(judged.run) ? "too short" : "failed";
 }
 
@@ -72,24 +70,9 @@ function mayFailFromTimeouts({ status, interrupted, run, listAnomalies }: Unexpl
 
 /** Whether the run's only problem is that one kind of operation never succeeded. */
 function lacksOnlySuccess({ results, run }: UnexplainedResult): boolean {
-  return failsOnly("stats", { results, run }) && !rejectsRequests(run);
-}
-
-function failsOnly(checker: string, { results, run }: Pick<UnexplainedResult, "results" | "run">): boolean {
   const isInvalid = (name: string): boolean => lookup(results, [name, "valid?"]) === false;
-  const isOnlyOne = Object.keys(results).every((name) => isInvalid(name) === (name === checker));
-  return isOnlyOne && !run.nodeFaults.some(isNodesFault);
-}
-
-/**
- * Whether the run failed only because an `add` request hung while some node was calling seq-kv. Considers
- * only the `add` requests that the final phase retries.
- */
-function waitsForSeqKvAtEnd(judged: UnexplainedResult): boolean {
-  const { history, messages } = judged.run;
-  const askedAgain = history.find(isAskedAgain);
-  if (askedAgain === undefined || !failsOnly("final-phase", judged)) return false;
-  return [...messages.values()].some(({ dest, at }) => dest === "seq-kv" && at >= askedAgain.time);
+  const failsOnlyStats = Object.keys(results).every((name) => isInvalid(name) === (name === "stats"));
+  return failsOnlyStats && !run.nodeFaults.some(isNodesFault) && !rejectsRequests(run);
 }
 
 /**
@@ -107,30 +90,26 @@ function rejectsRequests({ messages }: Run): boolean {
   return false;
 }
 
-/** Whether a node asked seq-kv between the end of the main phase and the final reads. */
-function pollsSeqKv({ run }: UnexplainedResult): boolean {
-  const clientOps = run.history.filter(({ process }) => process !== "nemesis");
-  const firstFinalIndex = clientOps.findIndex(({ final }) => final === true);
-  const quietFrom = clientOps[firstFinalIndex - 1]?.time ?? 0;
-  const quietUntil = clientOps[firstFinalIndex]?.time ?? 0;
-  // The first half is left out, because nodes may still be finishing their writes.
-  const midpoint = (quietFrom + quietUntil) / 2;
-  for (const { dest, at } of run.messages.values()) {
-    if (dest === "seq-kv" && at > midpoint && at < quietUntil) return true;
-  }
-  return false;
+/**
+ * Whether a node was still calling seq-kv late in the recovery period, or late in a request that got no reply.
+ *
+ * A repeat with Maelstrom's seq-kv cannot answer this. That store catches up so soon that a node usually passes
+ * even if it gives up after a few reads.
+ */
+function keepsPollingSeqKv(run: Run): boolean {
+  const calls = [...run.messages.values()].filter(({ dest }) => dest === "seq-kv");
+  const recovery = findRecovery(run);
+  if (calls.some((call) => isInSecondHalf(call, recovery.from, recovery.until))) return true;
+  return clientRequests(run)
+    .filter(({ hasTimedOut, isInterrupted }) => hasTimedOut || isInterrupted)
+    .some(({ node, at, until }) =>
+      calls.some((call) => call.src === node && isInSecondHalf(call, at, until)),
+    );
 }
 
-/** Whether a client timed out while its node was still asking seq-kv. The node's reply may then come late. */
-function pollsSeqKvUntilTimeout({ run }: UnexplainedResult): boolean {
-  const calls = [...run.messages.values()].filter(({ dest }) => dest === "seq-kv");
-  return clientRequests(run).some(({ node, at, until, hasTimedOut, isInterrupted }) => {
-    // Count only calls in the second half of the wait. Earlier calls may come from a handler that simply
-    // forgot to reply.
-    const midpoint = (at + until) / 2;
-    if (!hasTimedOut && !isInterrupted) return false;
-    return calls.some((call) => call.src === node && call.at > midpoint && call.at < until);
-  });
+/** Earlier calls may come from a node that is finishing its writes, or that then forgets to reply. */
+function isInSecondHalf({ at }: SendEvent, from: Nanoseconds, until: Nanoseconds): boolean {
+  return (from + until) / 2 < at && at < until;
 }
 
 /** Whether the run ended because a node kept asking seq-kv, instead of replying to `init`. */

@@ -8,8 +8,6 @@ import {
   isClient,
   type MachineLoad,
   type Nanoseconds,
-  type OperationEvent,
-  type Run,
   type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/trace";
@@ -18,6 +16,7 @@ import { gradeFigures } from "../decide.ts";
 import type { Evidence } from "../evidence.ts";
 import { describeOverload, describeWait, excuseMisses } from "../machine-load.ts";
 import type { PlannedRun } from "../plan.ts";
+import { isFinal } from "../recovery.ts";
 import type { Conditions, Signs } from "./attempt.ts";
 
 /** A finished attempt, before its `Signs` are computed. */
@@ -109,16 +108,6 @@ function nameSymptom({ problem, excuse }: Evidence, outcome: UnexplainedOutcome)
 }
 
 /**
- * Returns the interval between the main phase and the final operations, or 0 to 0 if there are no final
- * operations.
- */
-export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; until: Nanoseconds } {
-  const operations = [...operationEvents.values()].filter(({ op }) => op.process !== "nemesis");
-  const finalIndex = operations.findIndex(isFinal);
-  return { from: operations[finalIndex - 1]?.at ?? 0, until: operations[finalIndex]?.at ?? 0 };
-}
-
-/**
  * Counts the requests that the busiest node received before the failure. A passing retry counts only if it
  * handles at least as many requests.
  *
@@ -168,8 +157,4 @@ function listMainRequests(events: readonly TraceEvent[]): readonly SendEvent[] {
     hasBegun = true;
   }
   return requests;
-}
-
-function isFinal({ op }: OperationEvent): boolean {
-  return op.final === true || op.seekToBeginning === true;
 }
