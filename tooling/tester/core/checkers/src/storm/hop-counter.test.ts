@@ -25,18 +25,22 @@ function setUp() {
 }
 
 test.each([
-  { fields: "constant", firstVersion: 2, isRetry: true },
-  { fields: "varying", firstVersion: 1, isRetry: false },
+  { when: "its fields are constant", first: 2, clientValue: 7, reply: { count: 0 }, isRetry: true },
+  { when: "its fields vary", first: 1, clientValue: 7, reply: { count: 0 }, isRetry: false },
+  { when: "a client sent its value", first: 2, clientValue: 2, reply: { count: 0 }, isRetry: false },
+  { when: "the reply only acknowledges", first: 2, clientValue: 7, reply: { value: 2 }, isRetry: false },
 ])(
-  "after a reply and an equal request with $fields fields, isRetry is $isRetry",
-  ({ firstVersion, isRetry }) => {
+  "after a reply and an equal request, isRetry is $isRetry if $when",
+  ({ first, clientValue, reply, isRetry }) => {
     const { counter, send, deliverAll } = setUp();
-    send("n0", { type: "pull", msg_id: 1, version: firstVersion });
+    send("c0", { type: "broadcast", msg_id: 1, message: clientValue });
     deliverAll();
-    send("n1", { type: "pull_ok", in_reply_to: 1 });
-    send("n1", { type: "pull", msg_id: 1, version: 2 });
+    send("n0", { type: "sync", msg_id: 1, value: first });
     deliverAll();
-    expect(counter.isRetry(send("n0", { type: "pull", msg_id: 2, version: 2 }))).toBe(isRetry);
+    send("n1", { type: "sync_ok", in_reply_to: 1, ...reply });
+    send("n1", { type: "sync", msg_id: 1, value: 2 });
+    deliverAll();
+    expect(counter.isRetry(send("n0", { type: "sync", msg_id: 2, value: 2 }))).toBe(isRetry);
   },
 );
 
