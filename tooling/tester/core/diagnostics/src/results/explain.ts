@@ -25,7 +25,7 @@ import { explainExceptions } from "./explain-exceptions.ts";
 /** The findings of one checker's verdict on a run. */
 export function explainVerdict(
   run: Run,
-  { valid, analysis }: PartVerdict,
+  { valid, analysis, result }: PartVerdict,
   isCutShort = false,
 ): readonly Finding[] {
   if (analysis === null) return [];
@@ -61,7 +61,12 @@ export function explainVerdict(
       return explainSpecification(run, analysis);
     case "stats":
       // A history without a trace is not invalid merely because one kind of operation never succeeded.
-      return explainStats(run, analysis, valid === false ? "error" : "warning");
+      return explainStats(
+        run,
+        analysis,
+        valid === false ? "error" : "warning",
+        result["served-only-at-end?"] === true,
+      );
     case "transactions":
       return explainTransactions(run, analysis, valid);
     case "uncheckable":

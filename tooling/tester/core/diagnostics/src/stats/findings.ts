@@ -18,10 +18,12 @@ import { foundNodeDown, listFailures, listKillsByTest } from "./expected-failure
 import { findLateFailure } from "./late-failure.ts";
 import { explainStall } from "./stalled-cluster.ts";
 
+/** @param isUndecided - whether the verdict is unknown because the types succeeded in the final phase */
 export function explainStats(
   run: Run,
   { neverOk }: StatsAnalysis,
   severity: Finding["severity"],
+  isUndecided = false,
 ): readonly Finding[] {
   const tallies = [...neverOk.values()];
   // A `fail` of a type outside `neverOk` may be a valid answer, such as "the queue is empty".
@@ -29,7 +31,7 @@ export function explainStats(
     ({ type, f }) => neverOk.has(f) || (type !== "ok" && type !== "fail"),
   );
   if (severity === "error" && hasNothingSucceeded) return explainNeverOk(run, tallies, severity);
-  return tallies.flatMap((tally) => explainNeverOk(run, [tally], severity));
+  return tallies.flatMap((tally) => explainNeverOk(run, [tally], severity, isUndecided));
 }
 
 /**
@@ -43,10 +45,11 @@ function explainNeverOk(
   run: Run,
   tallies: readonly Tally[],
   severity: Finding["severity"],
+  isUndecided = false,
 ): readonly Finding[] {
   const firsts = tallies.flatMap(({ first }) => first ?? []);
   const types = new Set(firsts.map(({ f }) => f));
-  const isBeforeFinalPhase = isServedOnlyInFinalPhase(run, firsts);
+  const isBeforeFinalPhase = isUndecided || isServedOnlyInFinalPhase(run, firsts);
   const failures = listFailures(run).filter(({ f, final }) => types.has(f) && !(isBeforeFinalPhase && final));
   const [first] = failures;
   if (first === undefined) return [];
@@ -66,6 +69,7 @@ function explainNeverOk(
       ? phrase("first-to-fail", { ...request, ...(isOneType && { isTypeInHeadline: true }) })
       : phrase("still-failing", { ...request, at: example.time });
   const facts = [introduction, ...explanation.facts, ...(stall?.facts ?? [])];
+  if (isUndecided) facts.unshift(phrase("served-only-at-end", { type }));
 
   const attempts = failures.filter(({ f }) => f === type);
   const wasKilled = listKillsByTest(run).length > 0 && foundNodeDown(run, example);
