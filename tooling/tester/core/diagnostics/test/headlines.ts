@@ -107,7 +107,7 @@ interface Promised {
   "message-not-json": { node: string };
   "message-storm": { count: number };
   "messages-share-line": { node: string };
-  "mixed-keys": { node: string };
+  "mixed-keys": HistoryTerms & { node: string };
   "model-allows-only": {
     call: string;
     outcome:
@@ -159,7 +159,7 @@ interface Promised {
   "output-limit-exceeded": { node: string; amount: string; stream: string };
   "own-record-polled": { key: string; value: string | Value };
   "partitions-without-effect": { messages: number; partitions: number };
-  "phantom-element": { node: string; key: string; value: string };
+  "phantom-element": HistoryTerms & { node: string; key: string; value: string };
   "power-loss-unsimulated": None;
   "queue-element-lost": { value: string };
   "queue-element-unexpected": { value: string; reason: string };
@@ -168,7 +168,7 @@ interface Promised {
     earlier: { kind: string; line: string | null };
     later: { kind: string; line: string | null };
   };
-  "read-is-not-a-list": { node: string; key: string; value: string };
+  "read-is-not-a-list": HistoryTerms & { node: string; key: string; value: string };
   "reads-and-writes-linearizable": None;
   "rebalances-assumed": { count: number };
   "record-duplicated": { key: string; value: string | Value; offsetCount: number };
@@ -301,7 +301,7 @@ interface Promised {
     isUnsent?: true;
     cause?: string;
   };
-  "reply-invents-write": { node: string; requested: Value; returned: Value };
+  "reply-invents-write": HistoryTerms & { node: string; requested: Value; returned: Value };
   "reply-lacks-field": { node: string; type: string; name: string; isUnsent?: true; cause?: string };
   "reply-lacks-newline": { node: string; client: string };
   "reply-late": { node: string; type: string; latency: number; wasQueued?: true };
@@ -335,19 +335,19 @@ interface Promised {
   "totals-differ": { reads: readonly { node: string | null; total: string }[] };
   "transactions-polled-each-other": None;
   "transactions-violate-model": { count: number; model: string };
-  "txn-aborted-read": { node: string; key: string; value: string };
+  "txn-aborted-read": HistoryTerms & { node: string; key: string; value: string };
   "txn-cycle": { count: number };
-  "txn-duplicate-element": { node: string; key: string; value: string; count: number };
-  "txn-future-read": { node: string; key: string; value: string };
-  "txn-garbage-read": { node: string; key: string; value: string };
-  "txn-incompatible-order": {
+  "txn-duplicate-element": HistoryTerms & { node: string; key: string; value: string; count: number };
+  "txn-future-read": HistoryTerms & { node: string; key: string; value: string };
+  "txn-garbage-read": HistoryTerms & { node: string; key: string; value: string };
+  "txn-incompatible-order": HistoryTerms & {
     node: string;
     key: string;
     result: ReadResult;
     otherNode: string;
     otherResult: ReadResult;
   };
-  "txn-intermediate-read": { node: string; key: string; value: string; finalValue: string };
+  "txn-intermediate-read": HistoryTerms & { node: string; key: string; value: string; finalValue: string };
   "txn-lost-update": {
     client: string;
     otherClient: string;
@@ -355,25 +355,25 @@ interface Promised {
     result: ReadResult;
   };
   "txn-never-replicated": None;
-  "txn-non-repeatable-read": {
+  "txn-non-repeatable-read": HistoryTerms & {
     node: string;
     key: string;
     result: ReadResult;
     earlierResult: ReadResult;
   };
-  "txn-own-write-missed": {
+  "txn-own-write-missed": HistoryTerms & {
     node: string;
     key: string;
     result: ReadResult;
     value: string;
   };
-  "txn-read-contradicts-own-steps": {
+  "txn-read-contradicts-own-steps": HistoryTerms & {
     node: string;
     key: string;
     result: ReadResult;
   };
-  "txn-read-skew": { node: string; key: string; missedKey: string };
-  "txn-reordered-appends": { node: string; key: string; first: string; second: string };
+  "txn-read-skew": HistoryTerms & { node: string; key: string; missedKey: string };
+  "txn-reordered-appends": HistoryTerms & { node: string; key: string; first: string; second: string };
   "txn-replicas-diverge": {
     key: string;
     node: string;
@@ -381,12 +381,12 @@ interface Promised {
     otherNode: string;
     otherResult: ReadResult;
   };
-  "txn-reply-alters-step": {
+  "txn-reply-alters-step": HistoryTerms & {
     node: string;
     requested: { f: string; key: string; value: ReadResult };
     returned: { f: string; key: string; value: ReadResult } | null;
   };
-  "txn-stale-read": {
+  "txn-stale-read": HistoryTerms & {
     node: string;
     key: string;
     result: ReadResult;

@@ -1,5 +1,6 @@
 /** What a history without messages can say about an operation. It names clients, and only sometimes servers. */
 import { type Operation, pairCalls, perRun, type Run } from "@gossip-glomers/trace";
+import { nameHandler } from "../evidence/handling.ts";
 import { findAskedNode } from "../evidence/operations.ts";
 import type { HistoryTerms } from "../wording/params.ts";
 
@@ -14,6 +15,11 @@ const indexServers = perRun(({ history }) => {
   }
   return servers;
 });
+
+/** Returns the params that name the node that handled `operation`, or else its client. */
+export function describeParty(run: Run, operation: Operation): HistoryTerms & { readonly node: string } {
+  return { node: nameHandler(run, operation), ...findHistoryTerms(run, operation) };
+}
 
 /** Returns params for a phrase about `operation`. They are empty if the trace names its node. */
 export function findHistoryTerms(run: Run, operation: Operation): HistoryTerms {

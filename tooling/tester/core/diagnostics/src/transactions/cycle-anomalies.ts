@@ -36,6 +36,7 @@ import {
 } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/trace";
 import { nameClient } from "../evidence/operations.ts";
+import { describeParty } from "../steps/history-terms.ts";
 import type { Phenomenon } from "../wording/phenomena.ts";
 import { phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
@@ -133,7 +134,7 @@ function describePartialRead(
   return {
     phenomenon: "read-skew",
     headline: phrase("txn-read-skew", {
-      node: context.nameNode(reader),
+      ...describeParty(context.run, reader.completion),
       key: formatValue(seen.toStep.key),
       missedKey: formatValue(miss.toStep.key),
     }),

@@ -16,6 +16,7 @@
  * A `describe…` function describes a witness that the checker found. A `find…` function looks for a mistake
  * that the checker reports under another name, or not at all.
  */
+
 import {
   completedBefore,
   elementsOf,
@@ -35,6 +36,7 @@ import {
   type WitnessOfKind,
 } from "@gossip-glomers/checkers";
 import { type Datum, isVector } from "@gossip-glomers/trace";
+import { describeParty } from "../steps/history-terms.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { QuotedMicroOp } from "../wording/phrases/transactions.ts";
 import { toReadResult } from "../wording/read-result.ts";
@@ -43,7 +45,7 @@ import type { TransactionContext } from "./context.ts";
 
 /** The params that most headlines share: the node that executed a read, and the key. */
 function nameRead(context: TransactionContext, reader: Transaction, step: MicroOperation) {
-  return { node: context.nameNode(reader), key: formatValue(step.key) };
+  return { ...describeParty(context.run, reader.completion), key: formatValue(step.key) };
 }
 
 /** The values and list elements in `steps`, as a set, because a list can be as long as the history. */
@@ -284,7 +286,7 @@ export function findAlteredReply(context: TransactionContext, txn: Transaction):
   return {
     phenomenon: null,
     headline: phrase("txn-reply-alters-step", {
-      node: context.nameNode(txn),
+      ...describeParty(context.run, txn.completion),
       requested: quoteMicroOp(context, requested),
       returned: returned === undefined ? null : quoteMicroOp(context, returned),
     }),

@@ -8,10 +8,10 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, Keyword, type Operation, type Run } from "@gossip-glomers/trace";
 import { buildFindings } from "../cases/build-findings.ts";
-import { nameHandler } from "../evidence/handling.ts";
 import { listItems } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
+import { describeParty } from "../steps/history-terms.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
@@ -86,11 +86,11 @@ export function describeUncheckable(
     const { completion, requested, returned } = altered;
     const steps = { requested: nodeValue(run, requested), returned: nodeValue(run, returned) };
     return {
-      headline: phrase("reply-invents-write", { node: nameHandler(run, completion), ...steps }),
+      headline: phrase("reply-invents-write", { ...describeParty(run, completion), ...steps }),
       because: [phrase("advice-repeat-every-step")],
     };
   }
-  const [node = "A node"] = reason.operations.map((operation) => nameHandler(run, operation));
+  const [party = { node: "A node" }] = reason.operations.map((operation) => describeParty(run, operation));
   if (reason.kind === "mixed-keys") {
     const [key, otherKey] = reason.keys;
     const examples = {
@@ -99,13 +99,13 @@ export function describeUncheckable(
       otherKeyType: typeof otherKey,
       otherKey: formatValue(otherKey),
     };
-    return { headline: phrase("mixed-keys", { node }), because: [phrase("advice-keep-key-types", examples)] };
+    return { headline: phrase("mixed-keys", party), because: [phrase("advice-keep-key-types", examples)] };
   }
   const entry = { key: formatValue(reason.key), value: formatValue(reason.value) };
   switch (reason.kind) {
     case "phantom-element":
       return {
-        headline: phrase("phantom-element", { node, ...entry }),
+        headline: phrase("phantom-element", { ...party, ...entry }),
         because: [phrase("phantom-element-stops-check")],
       };
     case "duplicate-append":
@@ -114,7 +114,7 @@ export function describeUncheckable(
       return { headline: phrase("duplicate-write", entry), because: [phrase("duplicate-stops-check")] };
     case "read-is-no-list":
       return {
-        headline: phrase("read-is-not-a-list", { node, ...entry }),
+        headline: phrase("read-is-not-a-list", { ...party, ...entry }),
         because: [phrase("advice-read-returns-list")],
       };
   }

@@ -97,7 +97,7 @@ describe("a register transaction that reads what it writes later", () => {
   test("is explained as a future read", () => {
     const { findings } = checkRwRegister(runOfHistory(withReader), { consistencyModels: ["read-committed"] });
     expect(findings.map(({ story }) => story.headline)).toStrictEqual([
-      "Future read: process 0 returned value 1 for key 1, which the same transaction writes only after that read.",
+      "Future read: process 0 received value 1 for key 1, which the same transaction writes only after that read.",
     ]);
   });
 

@@ -74,7 +74,7 @@ test("a future read is named, and not the cycles that it causes", () => {
   const history = serial(ok("[[:w 9 3]]"), ok("[[:r 9 4] [:w 9 4]]"), ok("[[:r 9 4] [:w 9 7]]"));
   const { findings } = checkRwRegister(runOfHistory(history));
   expect(findings.map(({ story }) => story.headline)).toEqual([
-    "Future read: process 1 returned value 4 for key 9, which the same transaction writes only after that read.",
+    "Future read: process 1 received value 4 for key 9, which the same transaction writes only after that read.",
   ]);
 });
 

@@ -1,6 +1,6 @@
 /** The wording of findings about transactions. */
 import { endSentence, formatTimes, nameOrIt } from "../english.ts";
-import type { HistoryValue, NestedPhrase, Renderer } from "../params.ts";
+import type { HistoryTerms, HistoryValue, NestedPhrase, Renderer } from "../params.ts";
 import { nameAnomaly, PHENOMENA, type Phenomenon } from "../phenomena.ts";
 import { formatReadResult, type ReadResult } from "../read-result.ts";
 import { formatOperand } from "../values.ts";
@@ -69,8 +69,23 @@ export interface QuotedMicroOp {
   readonly value: ReadResult;
 }
 
-interface KeyAtNode {
+/** The node that ran a transaction, or its client if the history names no nodes. */
+interface Party extends HistoryTerms {
   readonly node: string;
+}
+
+/** A node returns a result, and a client receives it. */
+function formatReturned({ node, isClient }: Party): string {
+  return `${node} ${isClient ? "received" : "returned"}`;
+}
+
+function formatReply({ node, isClient }: Party, request: string, reply: string): string {
+  return isClient
+    ? `${node} received ${reply} in reply to ${request}`
+    : `${node} replied to ${request} with ${reply}`;
+}
+
+interface KeyAtNode extends Party {
   readonly key: string;
 }
 
@@ -97,22 +112,22 @@ interface TwoClients {
 export const TRANSACTION_WORDING = {
   // Headlines
   "txn-aborted-read": (p: ValueAtNode): string =>
-    `Aborted read: ${p.node} returned value ${p.value} for key ${p.key}, which only a failed transaction wrote.`,
+    `Aborted read: ${formatReturned(p)} value ${p.value} for key ${p.key}, which only a failed transaction wrote.`,
   "txn-intermediate-read": (p: ValueAtNode & { finalValue: string }): string =>
-    `Intermediate read: ${p.node} returned value ${p.value} for key ${p.key}, but the writing transaction's final value was ${p.finalValue}.`,
+    `Intermediate read: ${formatReturned(p)} value ${p.value} for key ${p.key}, but the writing transaction's final value was ${p.finalValue}.`,
   "txn-garbage-read": (p: ValueAtNode): string =>
-    `Garbage read: ${p.node} returned value ${p.value} for key ${p.key}, but no client had written it to that key.`,
+    `Garbage read: ${formatReturned(p)} value ${p.value} for key ${p.key}, but no client had written it to that key.`,
   "txn-future-read": (p: ValueAtNode): string =>
-    `Future read: ${p.node} returned value ${p.value} for key ${p.key}, which the same transaction writes only after that read.`,
+    `Future read: ${formatReturned(p)} value ${p.value} for key ${p.key}, which the same transaction writes only after that read.`,
   "txn-stale-read": (p: ReadAtNode & { writer: string; value: string }): string => {
-    const writer = nameOrIt(p.writer, p.node);
+    const write = `${nameOrIt(p.writer, p.node)} had ${p.isClient ? "committed" : "acknowledged"}`;
     if (Array.isArray(p.result)) {
-      return `Stale read: ${p.node} returned the list at key ${p.key} without value ${p.value}, which ${writer} had acknowledged.`;
+      return `Stale read: ${formatReturned(p)} the list at key ${p.key} without value ${p.value}, which ${write}.`;
     }
-    return `Stale read: ${p.node} returned ${formatReadResult(p.result)} for key ${p.key} after ${writer} had acknowledged value ${p.value}.`;
+    return `Stale read: ${formatReturned(p)} ${formatReadResult(p.result)} for key ${p.key} after ${write} value ${p.value}.`;
   },
   "txn-read-skew": (p: KeyAtNode & { missedKey: string }): string =>
-    `Read skew: ${p.node} returned a transaction's write to key ${p.key}, but not its write to key ${p.missedKey}.`,
+    `Read skew: ${formatReturned(p)} a transaction's write to key ${p.key}, but not its write to key ${p.missedKey}.`,
   "txn-lost-update": (p: TwoClients & { result: ReadResult }): string =>
     endSentence(
       `Lost update: ${p.client} and ${p.otherClient} each changed key ${p.key} after reading ${formatReadResult(p.result)}`,
@@ -124,25 +139,26 @@ export const TRANSACTION_WORDING = {
       ? "Dependency cycle: two transactions would each have to precede the other."
       : `Dependency cycle: each of ${p.count} transactions would have to precede the next one in the cycle.`,
   "txn-non-repeatable-read": (p: ReadAtNode & { earlierResult: ReadResult }): string =>
-    `Non-repeatable read: ${p.node} returned ${formatReadResult(p.earlierResult)} and then ${formatReadResult(p.result)} for key ${p.key} within one transaction.`,
+    `Non-repeatable read: ${formatReturned(p)} ${formatReadResult(p.earlierResult)} and then ${formatReadResult(p.result)} for key ${p.key} within one transaction.`,
   "txn-own-write-missed": (p: ReadAtNode & { value: string }): string =>
-    `${p.node} returned ${formatReadResult(p.result)} for key ${p.key}, although the same transaction wrote value ${p.value} before that read.`,
+    `${formatReturned(p)} ${formatReadResult(p.result)} for key ${p.key}, although the same transaction wrote value ${p.value} before that read.`,
   "txn-read-contradicts-own-steps": (p: ReadAtNode): string =>
-    `${p.node} returned ${formatReadResult(p.result)} for key ${p.key}, which contradicts that transaction's earlier operations.`,
+    `${formatReturned(p)} ${formatReadResult(p.result)} for key ${p.key}, which contradicts that transaction's earlier operations.`,
   "txn-duplicate-element": (p: ValueAtNode & { count: number }): string =>
-    `Duplicate element: value ${p.value} was appended to key ${p.key} once, but ${p.node} returned it ${formatTimes(p.count)}.`,
+    `Duplicate element: value ${p.value} was appended to key ${p.key} once, but ${formatReturned(p)} it ${formatTimes(p.count)}.`,
   "txn-incompatible-order": (p: TwoReads): string =>
     endSentence(
       `Incompatible order: ${p.otherNode} read ${formatReadResult(p.otherResult)} from key ${p.key}, but ${p.node} read ${formatReadResult(p.result)}`,
     ),
   "txn-reordered-appends": (p: KeyAtNode & { first: string; second: string }): string =>
-    `${p.node} returned value ${p.second} for key ${p.key} without value ${p.first} before it, although one transaction appended ${p.first} and then ${p.second}.`,
-  "txn-reply-alters-step": (p: {
-    node: string;
-    requested: QuotedMicroOp;
-    returned: QuotedMicroOp | null;
-  }): string =>
-    `${p.node} replied to the operation ${formatQuotedMicroOp(p.requested)} with ${formatQuotedMicroOp(p.returned)}.`,
+    `${formatReturned(p)} value ${p.second} for key ${p.key} without value ${p.first} before it, although one transaction appended ${p.first} and then ${p.second}.`,
+  "txn-reply-alters-step": (
+    p: Party & {
+      requested: QuotedMicroOp;
+      returned: QuotedMicroOp | null;
+    },
+  ): string =>
+    `${formatReply(p, `the operation ${formatQuotedMicroOp(p.requested)}`, formatQuotedMicroOp(p.returned))}.`,
   "txn-never-replicated": (): string => "The nodes exchanged no messages.",
 
   "txn-writes-confirmed-in-turn": (p: ValueAtNode & { olderValue: string }): string =>
@@ -234,8 +250,8 @@ export const TRANSACTION_WORDING = {
   "maelstrom-on-empty-graph": "Maelstrom calls this unknown for lists, and invalid for registers.",
   "cycle-search-timeout": "Too many transactions depend on each other for all cycles to be found.",
   "advice-shorter-run": "A shorter run, or one with fewer clients, can be checked completely.",
-  "phantom-element": (p: { node: string; key: string; value: string }): string =>
-    `${p.node} returned value ${p.value} for key ${p.key}, but no client had appended it to that key.`,
+  "phantom-element": (p: ValueAtNode): string =>
+    `${formatReturned(p)} value ${p.value} for key ${p.key}, but no client had appended it to that key.`,
   "phantom-element-stops-check":
     "Elle cannot order transactions around such an element, so nothing else was checked.",
   "duplicate-append": (p: { key: string; value: string }): string =>
@@ -243,15 +259,16 @@ export const TRANSACTION_WORDING = {
   "duplicate-write": (p: { key: string; value: string }): string =>
     `Clients wrote value ${p.value} to key ${p.key} twice.`,
   "reply-invents-write": (
-    p: { node: string; requested: HistoryValue; returned: HistoryValue },
+    p: Party & { requested: HistoryValue; returned: HistoryValue },
     renderer: Renderer,
   ): string =>
-    `${p.node} replied to the operation ${formatOperand(p.requested, renderer)} with ${formatOperand(p.returned, renderer)}.`,
+    `${formatReply(p, `the operation ${formatOperand(p.requested, renderer)}`, formatOperand(p.returned, renderer))}.`,
   "duplicate-stops-check": "A value identifies its writer only if it is unique, so nothing was checked.",
-  "read-is-not-a-list": (p: { node: string; key: string; value: string }): string =>
-    `${p.node} replied to a read of key ${p.key} with ${p.value}, which is not a list.`,
-  "mixed-keys": (p: { node: string }): string =>
-    `${p.node} returned keys of a different type than in the request.`,
+  "read-is-not-a-list": (p: ValueAtNode): string =>
+    p.isClient
+      ? `${p.node} received ${p.value} for key ${p.key}, which is not a list.`
+      : `${p.node} replied to a read of key ${p.key} with ${p.value}, which is not a list.`,
+  "mixed-keys": (p: Party): string => `${formatReturned(p)} keys of a different type than in the request.`,
   "advice-keep-key-types": (p: {
     keyType: string;
     key: string;
