@@ -1,13 +1,13 @@
-import { existsSync, lstatSync, realpathSync, statSync } from "node:fs";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { readJudgedRun } from "@gossip-glomers/engine/stored";
-import { type RunSummary, summarizeRun } from "@gossip-glomers/report";
-import { type ListedRun, readSummary } from "@gossip-glomers/report/html";
+import { summarizeRun } from "@gossip-glomers/report";
+import type { ListedRun } from "@gossip-glomers/report/html";
 import { measureRun } from "@gossip-glomers/runner/memory/admit-run";
 import { findCurrentRun } from "@gossip-glomers/runner/store/find-runs";
+import { readStoredSummary } from "@gossip-glomers/runner/store/page-file";
 import { readShrunkRun } from "@gossip-glomers/runner/store/shrunk-run";
-import { isPageOutdated, PAGE_FILE } from "@gossip-glomers/runner/store/write-page";
-import { readBytes, readHead } from "@gossip-glomers/trace/file-system";
+import { readBytes } from "@gossip-glomers/trace/file-system";
 import { disk, findRuns } from "@gossip-glomers/trace/store";
 
 /**
@@ -16,7 +16,7 @@ import { disk, findRuns } from "@gossip-glomers/trace/store";
  */
 const MAX_SILENCE_MS = 15_000;
 
-/** Enough of a file's start or end to contain a page's summary, or a history's last operation. */
+/** Enough of a history's end to contain its last operation. */
 const EXCERPT_BYTES = 8000;
 
 type RunStatus = ListedRun["status"];
@@ -85,13 +85,6 @@ function readVersion(directory: string): string {
   if (existsSync(join(directory, "results.edn"))) return FINISHED;
   const files = ["jepsen.log", "history.edn"].map((name) => join(directory, name));
   return files.map((file) => statSync(file, { throwIfNoEntry: false })?.size).join();
-}
-
-/** Returns null unless the run has a current page. A symbolic link is ignored, as it may lead out of the store. */
-export function readStoredSummary(directory: string): RunSummary | null {
-  const page = join(directory, PAGE_FILE);
-  if (!lstatSync(page, { throwIfNoEntry: false })?.isFile() || isPageOutdated(directory)) return null;
-  return readSummary(readHead(page, EXCERPT_BYTES));
 }
 
 async function checkRun(directory: string): Promise<RunStatus> {

@@ -10,10 +10,11 @@ import { join } from "node:path";
 import { hasFormerDefaults, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { renderRunList, renderRunRows } from "@gossip-glomers/report/html";
 import { measureRun } from "@gossip-glomers/runner/memory/admit-run";
-import { PAGE_FILE, renderRunPage } from "@gossip-glomers/runner/store/write-page";
+import { PAGE_FILE, readStoredSummary } from "@gossip-glomers/runner/store/page-file";
+import { renderRunPage } from "@gossip-glomers/runner/store/write-page";
 import { disk } from "@gossip-glomers/trace/store";
 import { isAllowedHost, respond } from "./http.ts";
-import { RunIndex, readStoredSummary } from "./run-index.ts";
+import { RunIndex } from "./run-index.ts";
 
 export interface StoreServerConfig {
   /** The store's absolute path. */

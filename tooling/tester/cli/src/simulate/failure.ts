@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { describeOptionWarnings, render } from "@gossip-glomers/diagnostics";
 import { hasOperations, shellQuote } from "@gossip-glomers/engine";
 import { getUserDirectory } from "@gossip-glomers/host/worker/scratch-directory";
-import { listFindings } from "@gossip-glomers/report";
+import { listFindings, summarizeRun } from "@gossip-glomers/report";
 import {
   createStyle,
   escapeControls,
@@ -72,13 +72,10 @@ function renderFailure({ outcome }: CompletedRun, code: RunCode | null): readonl
   const { run } = outcome.judged;
   const findings = listFindings(outcome.judged);
   const [first] = findings;
-  if (first === undefined) return ["The verdict is unknown, for an unknown reason."];
-  const { headline, because } = first.story;
+  const { headline, because, leadsWithFinding } = summarizeRun(outcome.judged);
   const disagreement = findings.find(({ kind }) => kind === "verdicts-differ")?.summary ?? "";
   return [
-    [headline, because, first.severity === "error" ? disagreement : ""]
-      .filter((line) => line !== "")
-      .join("\n"),
+    [headline, because, leadsWithFinding ? disagreement : ""].filter((line) => line !== "").join("\n"),
     ...describeOptionWarnings(run).map((warning) => render(warning)),
     ...renderEvidence(
       withExecutedLines(findings, code, run),

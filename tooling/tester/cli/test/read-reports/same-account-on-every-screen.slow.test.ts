@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { copyFolder } from "@gossip-glomers/config/stray-files";
 import type { RunSummary } from "@gossip-glomers/report";
 import type { CommandResult } from "@gossip-glomers/report/terminal";
+import { readStoredSummary } from "@gossip-glomers/runner/store/page-file";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -27,6 +28,12 @@ const COMMANDS = {
     ..."test -w g-counter --module newest-total.mjs --node-count 1 --time-limit 1 --at".split(" "),
     "0.5s kill n0 after send missing",
   ],
+  exited:
+    "test -w echo --module misbehave.mjs --node-count 1 --time-limit 2 --maelstrom-compat -- exit".split(" "),
+  "served-at-end": [
+    ..."test -w echo --node-count 1 --time-limit 2 --latency 200 --module".split(" "),
+    fixture("impatient-echo.mjs"),
+  ],
   shrunk:
     "test -w g-counter --module newest-total.mjs --node-count 3 --time-limit 1 --rate 300 --latency 10".split(
       " ",
@@ -43,7 +50,7 @@ beforeAll(async () => {
     join(import.meta.dirname, "../check-runs/crashed-maelstrom-runs"),
     join(temp.path, "runs/crashed"),
   );
-  for (const file of ["subtle-nodes.mjs", "newest-total.mjs"])
+  for (const file of ["subtle-nodes.mjs", "newest-total.mjs", "misbehave.mjs"])
     copyFileSync(fixture(file), join(temp.path, file));
   for (const [name, [command = "", ...args]] of Object.entries(COMMANDS)) {
     const { out } = await glomers(
@@ -102,8 +109,20 @@ it("the --json and JUnit of a run agree with its later check", () => {
     outcome: "failed",
     part: "Challenge 6b failed",
   });
+  const failedPart = liveRuns.get("runs/own/failed-part");
+  expect(failedPart?.junit).toContain(`To pass: ${failedPart?.result.tests[0]?.condition?.text}`);
+  expect(getSummary("runs/own/exited").outcome).toBe("failed");
+  expect(getSummary("runs/own/served-at-end").because).toContain("--time-limit");
   expect(getSummary("runs/own/unfired-fault").headline).toContain("never fired");
   expect(existsSync(join(temp.path, "runs/own/shrunk/shrunk"))).toBe(true);
+});
+
+it("a page of a check with other options does not change the table", async () => {
+  cpSync(join(temp.path, "runs/own/served-at-end"), join(temp.path, "again/run"), { recursive: true });
+  const before = await runLine(temp.path, "check again/run runs/own/exited");
+  await runLine(temp.path, "check --page --maelstrom-compat again/run");
+  expect(readStoredSummary(join(temp.path, "again/run"))?.isRejudged).toBe(true);
+  expect((await runLine(temp.path, "check again/run runs/own/exited")).out).toBe(before.out);
 });
 
 it.each(["out-of-memory", "killed-in-analysis", "no-gnuplot", "checker-throws"])(

@@ -35,7 +35,7 @@ export {
   type Status,
   toStatus,
 } from "./run/status.ts";
-export { CLIENT_TIMEOUT_MS, describeSuspension } from "./run/suspension.ts";
+export { CLIENT_TIMEOUT_MS, describeSuspension, hasNodeExited } from "./run/suspension.ts";
 export { isNodesFault } from "./run/unsupported-calls.ts";
 export { affectsNoLink, formatScript, parseScript } from "./script/notation.ts";
 export { listUnfiredFaults } from "./script/unfired-faults.ts";

@@ -10,5 +10,12 @@ export { findMarkedMisuse, listShownExecutions } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";
 export { buildPageData, buildShrunkPage } from "./summary/build-page-data.ts";
-export { listFindings, type RunSummary, summarizeRun } from "./summary/run-summary.ts";
+export {
+  decideOutcome,
+  findReason,
+  listBriefFindings,
+  listFindings,
+  type RunSummary,
+  summarizeRun,
+} from "./summary/run-summary.ts";
 export { describeCloseVerdict } from "./terminal/challenge-verdict.ts";

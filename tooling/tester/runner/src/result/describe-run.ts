@@ -13,7 +13,7 @@ import {
 import { REAL_MODULES_KIND, warnOfRealModules } from "../run/real-modules.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { readCodeFile } from "../store/code-file.ts";
-import { PAGE_FILE } from "../store/write-page.ts";
+import { PAGE_FILE } from "../store/page-file.ts";
 import { createLocationResolver } from "./locate.ts";
 import { type Result, toTestResult } from "./result.ts";
 

@@ -5,7 +5,7 @@ import { hasFailed, type Status } from "@gossip-glomers/engine/data";
 import type { ResultVerdict, TestResult } from "@gossip-glomers/report/terminal";
 
 /** Plain data, so that a child process can send it. */
-export interface Result extends Omit<TestResult, "name" | "verdict" | "measures"> {
+export interface Result extends Omit<TestResult, "name" | "verdict" | "measures" | "condition"> {
   readonly status: Status;
 }
 

@@ -1,5 +1,6 @@
 /** Describes a run that is not yet reported. */
 import type { RunOutcome } from "@gossip-glomers/engine";
+import { summarizeRun } from "@gossip-glomers/report";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { Progress } from "@gossip-glomers/simulator";
 import type { Nanoseconds } from "@gossip-glomers/trace";
@@ -43,6 +44,6 @@ function countCompleted({ ok, fail, info }: Progress): number {
  */
 export function renderEarlyHeadline(outcome: RunOutcome): string | null {
   if (outcome.kind === "crashed" || outcome.judged.valid !== false) return null;
-  const [first] = outcome.judged.findings;
-  return first?.severity === "error" ? `✗ ${escapeControls(first.story.headline)}` : null;
+  const { headline, leadsWithFinding } = summarizeRun(outcome.judged);
+  return leadsWithFinding ? `✗ ${escapeControls(headline)}` : null;
 }

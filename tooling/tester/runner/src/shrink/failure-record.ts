@@ -1,7 +1,9 @@
 /** `failure.json`: the summary of a failure that is kept in its run's folder, for `glomers failures`. */
+
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Symptom } from "@gossip-glomers/diagnostics";
+import { summarizeRun } from "@gossip-glomers/report";
 import { failureCause, findCrashSignature } from "../run/cause.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { getRun } from "./extract-script.ts";
@@ -49,9 +51,7 @@ export function describeFailure({ outcome, options, again }: CompletedRun): Fail
     cause,
     ...(symptom !== undefined && { symptom }),
     ...(signature !== null && { signature }),
-    headline: isCrash
-      ? `The test crashed: ${outcome.reason}`
-      : (outcome.judged.findings[0]?.story.headline ?? ""),
+    headline: isCrash ? `The test crashed: ${outcome.reason}` : summarizeRun(outcome.judged).headline,
     size: formatRunSize(measureRun(getRun(outcome), options)),
     again,
   };

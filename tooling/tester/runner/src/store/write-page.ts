@@ -1,6 +1,6 @@
 /** Writes the HTML report of a run into the run's folder. */
 
-import { existsSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
@@ -14,18 +14,11 @@ import { debugCommandFor } from "./blame.ts";
 import { toBrowserUrl } from "./browser-url.ts";
 import { readCaveatFile } from "./caveat-file.ts";
 import { readCodeFile } from "./code-file.ts";
+import { PAGE_FILE } from "./page-file.ts";
 import { readShrunkRun, SHRUNK_FOLDER } from "./shrunk-run.ts";
-
-export const PAGE_FILE = "page.html";
 
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
 const MAX_TRACE_BYTES = 150_000_000;
-
-/** Whether Maelstrom wrote more to the run's log after we saved the HTML report. */
-export function isPageOutdated(directory: string): boolean {
-  const log = join(directory, "jepsen.log");
-  return existsSync(log) && statSync(log).mtimeMs > statSync(join(directory, PAGE_FILE)).mtimeMs;
-}
 
 /** @param runPath - the run's folder, or a history file */
 export function renderRunPage(runPath: string, judged: JudgedRun): string {

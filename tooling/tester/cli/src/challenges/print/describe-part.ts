@@ -45,6 +45,13 @@ export function describePart(
       ...describeMessage("disqualified", shortfalls.join("; ")),
       cause: interference?.reason ?? "",
     });
-  const test = { ...toTestResult(name, result.report, graded.measures), verdict, findings };
-  return result.movedRuns === undefined ? test : { ...test, movedRuns: result.movedRuns };
+  const { movedRuns } = result;
+  const { condition = null } = result.report;
+  return {
+    ...toTestResult(name, result.report, graded.measures),
+    verdict,
+    findings,
+    ...(condition !== null && { condition: { id: condition.id, text: condition.text } }),
+    ...(movedRuns !== undefined && { movedRuns }),
+  };
 }

@@ -123,7 +123,7 @@ export async function explainVerdict(
     verdict,
     planned,
     evidence,
-    lead,
+    failedPart: { ...part, finding: lead },
     violation,
     racingRun,
     folder,

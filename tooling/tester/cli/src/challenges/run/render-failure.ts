@@ -10,14 +10,20 @@ import {
   type Verdict,
 } from "@gossip-glomers/challenges";
 import {
-  abridgeFindings,
   describeLoggedErrors,
   type Finding,
   hasExecution,
   render as renderPhrase,
 } from "@gossip-glomers/diagnostics";
 import type { RunResult } from "@gossip-glomers/engine";
-import type { Headline } from "@gossip-glomers/report";
+import type { StoredPart } from "@gossip-glomers/engine/stored";
+import {
+  findReason,
+  type Headline,
+  listBriefFindings,
+  listFindings,
+  summarizeRun,
+} from "@gossip-glomers/report";
 import {
   createStyle,
   describeMeasures,
@@ -53,21 +59,13 @@ interface Failure {
   readonly evidence: Evidence;
   /** A requirement violation, or the missed limits. */
   readonly violation: Finding | null;
-  /** The finding that fails the part. Null if the run's first error is the reason. */
-  readonly lead: Finding | null;
+  readonly failedPart: StoredPart;
   /** An earlier run of this part that showed a data race, although its results were correct. */
   readonly racingRun: CompletedRun | null;
   readonly folder: string;
   /** The run's folder, for display. */
   readonly store: string;
   readonly shrunk: ShrunkRun | null;
-}
-
-/** Why a challenge has failed. */
-interface Reason {
-  readonly headline: string;
-  readonly because: string;
-  readonly finding: Finding | null;
 }
 
 type Explanation = Pick<
@@ -104,30 +102,31 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
 
   const { judged } = outcome;
   const page = writePage(folder, judged);
-  const reason = findReason(judged, failure);
+  const graded = { ...judged, part: failure.failedPart };
+  const finding = findReason(graded) ?? null;
   // Use the shrunk run only when reporting the first finding, because we shrink no other finding.
-  const shrunk = !isVerbose && reason.finding === judged.findings[0] ? failure.shrunk : null;
-  const { lead } = abridgeReason(judged, reason, shrunk);
-  const stored = { ...failure, shrunk, page };
-  const { text, reminder } = isVerbose
-    ? renderInFull(judged, reason, stored, presentation)
-    : renderBriefly(judged, reason, stored, presentation);
+  const shrunk = !isVerbose && finding === judged.findings[0] ? failure.shrunk : null;
+  const findings = listBriefFindings(graded, shrunk?.judged ?? null);
+  const { headline, because } = (finding && findings[0]?.story) ?? summarizeRun(graded);
+  const lead = { headline, because };
+  const stored = { ...failure, shrunk, page, finding, findings, lead };
+  const { text, reminder } = (isVerbose ? renderInFull : renderBriefly)(judged, stored, presentation);
   // The verbose report already prints the date.
   const wallClockDay = isVerbose ? undefined : judged.wallClockDay;
   return {
     text: [...preface, text].join("\n\n"),
-    lead: addLoggedException(lead, judged, reason),
+    lead: addLoggedException(lead, judged, finding),
     reminder,
     basis,
     condition,
     pageUrl: page,
-    withholdsRemedy: withholdsRemedy(reason),
+    withholdsRemedy: withholdsRemedy(finding),
     wallClockDay,
   };
 }
 
 /** The lead is repeated once the report's top has scrolled away, and an exception is often its most useful part. */
-function addLoggedException(lead: Headline, { run }: RunResult, { finding }: Reason): Headline {
+function addLoggedException(lead: Headline, { run }: RunResult, finding: Finding | null): Headline {
   if (finding === null) return lead;
   const note = describeLoggedErrors(run, finding).find(({ isEcho, error }) => !isEcho && error.frame);
   return note === undefined
@@ -139,15 +138,15 @@ function addLoggedException(lead: Headline, { run }: RunResult, { finding }: Rea
  * Whether the report should hide the fix and leave it to the hints. We do this for stale reads from a
  * service, because avoiding them is the point of the challenge.
  */
-function withholdsRemedy({ finding }: Reason): boolean {
+function withholdsRemedy(finding: Finding | null): boolean {
   return finding?.story.phrases.because.some(({ id }) => id === "stale-service-read") === true;
 }
 
 /** Lists the findings, starting with the one in the headline. Empty if the headline comes from no finding. */
 function listReasons({ outcome }: CompletedRun, failure: Failure): readonly Finding[] {
   if (outcome.kind === "crashed") return [];
-  const { finding } = findReason(outcome.judged, failure);
-  return finding === null ? [] : [finding, ...outcome.judged.findings.filter((other) => other !== finding)];
+  const graded = { ...outcome.judged, part: failure.failedPart };
+  return findReason(graded) === undefined ? [] : listFindings(graded);
 }
 
 function quoteCondition(condition: Condition | null): string {
@@ -159,13 +158,6 @@ function describeSituation(extraTest: PlannedRun, isVerbose: boolean): string {
   if (isVerbose && !extraTest.addsPartition && extraTest.name !== "process")
     return `This extra test forces a situation that is possible in the official test, but rare. ${extraTest.difference}`;
   return extraTest.difference;
-}
-
-function findReason({ status, findings }: RunResult, { lead, verdict }: Failure): Reason {
-  const finding = lead ?? (status === "valid" ? undefined : findings[0]);
-  if (finding === undefined)
-    return { headline: `${verdict.screenShortfalls.join("; ")}.`, because: "", finding: null };
-  return { headline: finding.story.headline, because: finding.story.because, finding };
 }
 
 /**
@@ -183,46 +175,29 @@ function listFiguresBesideRace(
   return lines.map((line) => wrap(line, presentation));
 }
 
-interface AbridgedReason {
-  readonly lead: Headline;
+interface StoredFailure extends Failure {
+  readonly page: string | null;
+  /** The reason for the failure, if a finding explains it. */
+  readonly finding: Finding | null;
+  /** The findings for the brief report. */
   readonly findings: readonly Finding[];
+  readonly lead: Headline;
 }
-
-/** Shortens the headline, the cause and the findings for the brief report. */
-function abridgeReason(judged: RunResult, reason: Reason, shrunk: ShrunkRun | null): AbridgedReason {
-  const { finding } = reason;
-  if (finding === null) return { lead: reason, findings: judged.findings };
-  const others = judged.findings.filter((other) => other !== finding);
-  const findings = abridgeFindings([finding, ...others], {
-    shrunk: shrunk?.judged.findings,
-    // If the run missed a performance limit, do not call it valid on Maelstrom. Maelstrom never checks those
-    // limits.
-    isValid:
-      judged.status === "valid" && judged.fatalMistake === undefined && finding.kind !== "missed-limit",
-  });
-  const { headline, because } = findings[0]?.story ?? reason;
-  return { lead: { headline, because }, findings };
-}
-
-type StoredFailure = Failure & { readonly page: string | null };
 
 type RenderedReport = Required<Pick<Report, "text" | "reminder">>;
 
 function renderBriefly(
   judged: RunResult,
-  reason: Reason,
   failure: StoredFailure,
   presentation: Presentation,
 ): RenderedReport {
-  const { part, folder, store, page, shrunk } = failure;
+  const { part, folder, store, page, shrunk, finding } = failure;
   const style = createStyle(presentation.colours, presentation.columns);
-  const { finding } = reason;
   const isFirst = finding === judged.findings[0];
-  const abridged = abridgeReason(judged, reason, shrunk);
   const headline = renderLead(
     style.palette.red(`✗ ${part.id}`),
-    abridged.lead,
-    abridged.findings,
+    failure.lead,
+    failure.findings,
     style,
     findEarlierRace(failure),
   );
@@ -243,13 +218,9 @@ function renderBriefly(
   return { text: `${screen}\n\n${fields.join("\n")}`, reminder };
 }
 
-function renderInFull(
-  judged: RunResult,
-  { headline, because, finding }: Reason,
-  failure: StoredFailure,
-  presentation: Presentation,
-): RenderedReport {
-  const { folder, store, page } = failure;
+function renderInFull(judged: RunResult, failure: StoredFailure, presentation: Presentation): RenderedReport {
+  const { folder, store, page, finding } = failure;
+  const { headline, because } = finding?.story ?? failure.lead;
   const style = createStyle(presentation.colours, presentation.columns);
   const isOwnFinding = finding !== null && judged.findings.includes(finding);
   const code = readCodeFile(folder);

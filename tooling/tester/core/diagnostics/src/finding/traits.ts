@@ -52,6 +52,8 @@ export interface FindingTraits {
   readonly isDueToFault: boolean;
   /** Whether the finding reports an assertion that failed inside a node. */
   readonly isFailedAssertion: boolean;
+  /** Whether the finding can be the reason for an unknown verdict, although it proves no mistake of a node. */
+  readonly explainsUnknown: boolean;
   /** Whether the finding describes how we checked the run, rather than what the nodes did. */
   readonly isAboutCheck: boolean;
 }
@@ -86,6 +88,7 @@ const PLAIN: FindingTraits = {
   isRoutineWarning: false,
   isDueToFault: false,
   isFailedAssertion: false,
+  explainsUnknown: false,
   isAboutCheck: false,
 };
 const DELAY: FindingTraits = { ...PLAIN, mayBeDueToLoad: true };
@@ -99,7 +102,8 @@ const NO_REPLY: FindingTraits = {
   explainsWait: true,
 };
 const MISSING_UPDATE: FindingTraits = { ...DELAY, absence: "update" };
-const NOTHING_CHECKED: FindingTraits = { ...DELAY, absence: "read" };
+const NOTHING_CHECKED: FindingTraits = { ...DELAY, absence: "read", explainsUnknown: true };
+const UNDECIDED: FindingTraits = { ...PLAIN, explainsUnknown: true };
 const ABOUT_CHECK: FindingTraits = { ...PLAIN, isAboutCheck: true };
 
 /**
@@ -147,7 +151,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   unanswered: NO_REPLY,
   unresponsive: { ...NO_REPLY, reach: "delays" },
   "busy-machine": { ...DELAY, question: "busy-machine", reach: "requests", isRoutineWarning: true },
-  "never-ok": { ...DELAY, reach: "requests", absence: "success" },
+  "never-ok": { ...DELAY, reach: "requests", absence: "success", explainsUnknown: true },
   unavailable: { ...DELAY, absence: "success" },
   "unexpected-exception": { ...DELAY, reach: "requests", isRoutineWarning: true },
   "no-final-answer": DELAY,
@@ -158,7 +162,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "echo-mismatch": PLAIN,
   "echo-refused": PLAIN,
   "duplicate-id": PLAIN,
-  "incomparable-ids": PLAIN,
+  "incomparable-ids": UNDECIDED,
 
   // Sets, counters and queues.
   "lost-element": MISSING_UPDATE,
@@ -179,7 +183,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
 
   // Logs.
   "lost-write": MISSING_UPDATE,
-  unseen: MISSING_UPDATE,
+  unseen: { ...MISSING_UPDATE, explainsUnknown: true },
   "nothing-polled": NOTHING_CHECKED,
   duplicate: PLAIN,
   "inconsistent-offsets": PLAIN,
@@ -193,9 +197,9 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "poll-skips-first": PLAIN,
   "precommitted-read": PLAIN,
   phantom: PLAIN,
-  "negative-offset": PLAIN,
-  "huge-offset": PLAIN,
-  "only-empty-polls": PLAIN,
+  "negative-offset": UNDECIDED,
+  "huge-offset": UNDECIDED,
+  "only-empty-polls": UNDECIDED,
   "lost-commit": DELAY,
   "unshared-commit": PLAIN,
   "stale-poll": MISSING_UPDATE,
@@ -211,7 +215,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "model-error": PLAIN,
 
   // Transactions.
-  "empty-transaction-graph": DELAY,
+  "empty-transaction-graph": { ...DELAY, explainsUnknown: true },
   G1a: PLAIN,
   G1b: PLAIN,
   "cyclic-versions": PLAIN,
@@ -237,7 +241,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   // Histories that a checker cannot decide.
   aborted: PLAIN,
   "budget-exhausted": PLAIN,
-  "cycle-search-timeout": PLAIN,
+  "cycle-search-timeout": UNDECIDED,
   "duplicate-append": PLAIN,
   "duplicate-write": PLAIN,
   "malformed-operation": PLAIN,
@@ -246,8 +250,8 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "phantom-element": PLAIN,
   "read-is-no-list": PLAIN,
   "repeated-values": PLAIN,
-  "unchecked-model": PLAIN,
-  undecided: PLAIN,
+  "unchecked-model": UNDECIDED,
+  undecided: UNDECIDED,
   "unknown-consistency-model": PLAIN,
 
   // The run as a whole, and its check.
@@ -255,7 +259,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "missed-limit": DELAY,
   "idle-partitions": PLAIN,
   "unfired-fault": PLAIN,
-  "initial-value": PLAIN,
+  "initial-value": UNDECIDED,
   interrupted: PLAIN,
   "stored-verdict": PLAIN,
   "test-crashed": PLAIN,

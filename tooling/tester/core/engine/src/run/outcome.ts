@@ -110,6 +110,8 @@ export interface JudgedRun
   readonly interrupted?: string | null;
   /** The challenge part that did not pass because of this run. */
   readonly part?: StoredPart | null;
+  /** Set if these results replace the stored ones, for example because the run was checked with other options. */
+  readonly isRejudged?: true;
   /** Set if Maelstrom stored the history. `valid` is null if it stored no results. */
   readonly maelstrom?: { readonly valid: Validity | null; readonly failedAnalysis: readonly Phrase[] };
   /** The arguments of `maelstrom test`, if Maelstrom made the run and recorded them. */

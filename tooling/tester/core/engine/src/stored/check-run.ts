@@ -131,6 +131,8 @@ export interface CheckedRun {
   /** The content of results.edn, if the run has one. */
   readonly stored: DatumRecord | null;
   readonly comparison: Comparison | null;
+  /** Whether this check followed the same rules as the stored results, and reproduced them. */
+  readonly repeatsStoredResults?: boolean;
   /** Why the run has no verdict. Null if it finished. */
   readonly unfinished: Unfinished | null;
   /** Maelstrom's own crash, if its log reports one. */
@@ -278,14 +280,16 @@ export function checkRun(
       { isCutShort },
     ),
   );
+  const repeatsStoredResults = comparison?.differences.length === 0 && isSameKind;
   const findings = lazily(() => {
     // The stored experiments were judged with the run's original settings. Reuse them only if this check
     // reproduced the stored results.
-    const experiments =
-      comparison?.differences.length === 0 && isSameKind ? readStoredExperiments(directory, files) : null;
+    const experiments = repeatsStoredResults ? readStoredExperiments(directory, files) : null;
     return experiments === null ? triaged() : applyExperiments(run, triaged(), experiments);
   });
   const failedAnalysis = explainFailedAnalysis(stored, log);
+  // Lazy, because a store's table shows none of this, and updating a command parses its options.
+  const getOrigin = lazily(() => readOrigin(stored, files));
   return {
     directory,
     isBareHistory,
@@ -304,10 +308,20 @@ export function checkRun(
       return findings();
     },
     run,
-    ...readOrigin(stored, files),
+    get again() {
+      return getOrigin().again;
+    },
+    get recorded() {
+      return getOrigin().recorded;
+    },
+    get workloadFile() {
+      return getOrigin().workloadFile;
+    },
+    part: readStoredPart(directory, files),
     arguments: stored.arguments,
     stored: results,
     comparison,
+    repeatsStoredResults,
     unfinished,
     crash,
     failedAnalysis,

@@ -14,6 +14,7 @@ export {
   hasFormerDefaults,
   type RecordedOptions,
   readRecordedOptions,
+  readRelease,
   toRecordedOptions,
   toRecordedStartDate,
   updateRepeatCommand,

@@ -18,8 +18,7 @@ export function readJudgedRun(directory: string, files: Files, workload: Workloa
 }
 
 export function toJudgedRun(checked: CheckedRun): JudgedRun {
-  const { config, run, valid, results, again, workloadFile, countServerBytes, part, stored, maelstrom } =
-    checked;
+  const { config, run, valid, results, countServerBytes, part, stored, maelstrom } = checked;
   const getHeader = lazily(() => checked.header ?? synthesizeHeader(config.workload, run));
   // For a bare history file, also keep the notes on which settings we assumed. The reader needs them to
   // understand the verdict.
@@ -40,8 +39,13 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     interrupted: typeof stored?.interrupted === "string" ? stored.interrupted : null,
     part,
     ...(maelstrom !== undefined && { maelstrom }),
-    again,
-    workloadFile,
+    ...(checked.comparison !== null && !checked.repeatsStoredResults && { isRejudged: true }),
+    get again() {
+      return checked.again;
+    },
+    get workloadFile() {
+      return checked.workloadFile;
+    },
     maelstromArguments: checked.arguments,
     // Add the log files only if the trace has no logs. Our own traces include timestamped logs.
     ...(run.logs.size === 0 && { nodeLogs: checked.nodeLogs, nodeLogLengths: checked.nodeLogLengths }),

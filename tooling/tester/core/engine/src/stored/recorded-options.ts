@@ -111,6 +111,12 @@ function withoutRejectedFlags(words: readonly string[], content: unknown): reado
   }
 }
 
+/** Returns the version of glomers that stored the run. */
+export function readRelease(directory: string, files: Files): unknown {
+  const content = readRunJson(directory, files);
+  return isObject(content) && "workbench" in content ? content.workbench : null;
+}
+
 /** Whether the run is from a release that counted the final phase in its figures. */
 export function hasFormerFigures(directory: string, files: Files): boolean {
   return hasOptionalFinalPhase(parseRecordedOptions(readRunJson(directory, files)));

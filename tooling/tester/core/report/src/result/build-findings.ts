@@ -12,7 +12,7 @@ import type { RunOutcome } from "@gossip-glomers/engine";
 import { type RunCode, runOfEvents, type SourceLocation, type TraceEvent } from "@gossip-glomers/trace";
 import { withRecording } from "../code/cite-lines.ts";
 import { formatSource } from "../format.ts";
-import { listFindings } from "../summary/run-summary.ts";
+import { findShrunkReason, listFindings } from "../summary/run-summary.ts";
 import { renderCode, renderSetupCode } from "../terminal/code.ts";
 import type { ShrunkRun } from "../terminal/screen.ts";
 import { createStyle } from "../terminal/style.ts";
@@ -42,7 +42,7 @@ export function listRunFindings(
   const others = reduceFindings(original, resolve)
     .slice(1)
     .map((finding) => ({ ...finding, steps: [] }));
-  const shown = shrunk ?? original;
+  const shown = shrunk !== null && findShrunkReason(outcome.judged, shrunk.judged) ? shrunk : original;
   const [first] = reduceFindings(shown, resolve);
   if (first === undefined) return [];
   const listing = renderCode(listFindings(shown.judged)[0], shown.code, shown.judged.run, LISTING_STYLE);

@@ -126,9 +126,9 @@ function describeFinding({ headline, cause, steps, quotes }: ResultFinding): str
   return [`${headline} ${cause}`.trim(), ...evidence].join("\n");
 }
 
-function describeRun({ program, page, again }: ReportedTest): string {
+function describeRun({ condition, program, page, again }: ReportedTest): string {
   const name = program && [program.name, ...program.args].join(" ");
-  return listAttributes({ Program: name, Page: page, Again: again })
+  return listAttributes({ "To pass": condition?.text, Program: name, Page: page, Again: again })
     .map(([label, value]) => `${label}: ${value}`)
     .join("\n");
 }

@@ -54,6 +54,8 @@ export interface TestResult {
   readonly unchanged?: true;
   /** The figures of the run, such as `msgs/op`. Absent if there was no run. */
   readonly measures?: { readonly [name: string]: number | null };
+  /** The condition of its task that a failed part broke. Absent if the run does not show which one. */
+  readonly condition?: { readonly id: string; readonly text: string };
   /** Absent unless a run of a challenge has moved from virtual to real time. */
   readonly movedRuns?: readonly MovedRun[];
 }

@@ -4,8 +4,21 @@
  */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import { type Finding, getTraits, phrase, plainFinding, render } from "@gossip-glomers/diagnostics";
-import { hasUnfiredFault, type JudgedRun, toStatus } from "@gossip-glomers/engine/data";
+import {
+  abridgeFindings,
+  type Finding,
+  getTraits,
+  phrase,
+  plainFinding,
+  render,
+} from "@gossip-glomers/diagnostics";
+import {
+  hasNodeExited,
+  hasUnfiredFault,
+  type JudgedRun,
+  type RunResult,
+  toStatus,
+} from "@gossip-glomers/engine/data";
 import { describePass } from "./describe-pass.ts";
 
 /** A heading, and a sentence or two below it. */
@@ -13,12 +26,14 @@ export type Headline = { readonly headline: string; readonly because: string };
 
 /** Plain data. `glomers check --json` prints it, and the HTML report stores it for the list of runs. */
 export type RunSummary = Headline & {
-  /** The run's verdict, or `failed` if it broke a requirement or limit of its challenge. */
+  /** The run's verdict, or `failed` if it broke a rule of its challenge, or only an exit of a node fails it. */
   readonly outcome: "valid" | "invalid" | "unknown" | "failed";
   /** For example "Challenge 3c failed". Null unless a part did not pass because of this run. */
   readonly part: string | null;
   /** Whether the headline is that of the first finding in `listFindings`. */
   readonly leadsWithFinding: boolean;
+  /** See `JudgedRun`. */
+  readonly isRejudged?: true;
   /** Null unless Maelstrom made the run and stored its history. An earlier crash is the headline or its cause. */
   readonly maelstrom: MaelstromsVerdict | null;
 };
@@ -36,22 +51,54 @@ type MaelstromsVerdict = {
  * @param shrunk - a smaller run with the same failure. Its explanation is clearer, so it replaces the run's.
  */
 export function summarizeRun(judged: JudgedRun, shrunk: JudgedRun | null = null): RunSummary {
-  const { valid, part = null } = judged;
-  const outcome = part?.finding ? "failed" : toStatus(valid);
-  const [first] = outcome === "valid" ? [] : listFindings(judged);
-  const reason = first?.severity === "error" ? first : undefined;
-  // Only a run's own first finding is shrunk.
-  const isShrunk = shrunk !== null && reason !== undefined && reason === judged.findings[0];
-  const shrunkReason = isShrunk ? shrunk.findings[0] : undefined;
-  const { headline, because } = (shrunkReason ?? reason)?.story ?? describeWithoutFinding(judged);
+  const { part = null } = judged;
+  const reason = findReason(judged);
+  const { headline, because } =
+    (findShrunkReason(judged, shrunk) ?? reason)?.story ?? describeWithoutFinding(judged);
   return {
-    outcome,
+    outcome: decideOutcome(judged),
     part: part && `Challenge ${part.challenge} ${part.outcome === "failed" ? "failed" : "was not judged"}`,
     headline,
     because,
     leadsWithFinding: reason !== undefined,
+    ...(judged.isRejudged && { isRejudged: true }),
     maelstrom: describeMaelstromsVerdict(judged),
   };
+}
+
+/** Does not evaluate any findings. */
+export function decideOutcome(judged: JudgedRun): RunSummary["outcome"] {
+  return judged.part?.finding || failsOnlyForExit(judged) ? "failed" : toStatus(judged.valid);
+}
+
+/** Maelstrom's checkers ignore a node's exit, so it is no part of their verdict. The test still fails. */
+function failsOnlyForExit(judged: JudgedRun): boolean {
+  if (judged.valid === false || !hasNodeExited(judged.run)) return false;
+  return judged.valid === true || judged.header.options["maelstrom-compat"] === true;
+}
+
+/** Returns the finding of the shrunk run that replaces the run's reason. Only a run's own first error is shrunk. */
+export function findShrunkReason(judged: JudgedRun, shrunk: JudgedRun | null): Finding | undefined {
+  if (shrunk === null) return undefined;
+  const [first] = shrunk.findings;
+  const reason = findReason(judged);
+  const isShrunk = reason?.severity === "error" && reason === judged.findings[0];
+  return isShrunk && first?.severity === "error" ? first : undefined;
+}
+
+/** Like `listFindings`, but for a report of one screen, which has no room to explain Maelstrom's behaviour. */
+export function listBriefFindings(
+  judged: RunResult & JudgedRun,
+  shrunk: JudgedRun | null,
+): readonly Finding[] {
+  const findings = listFindings(judged);
+  return abridgeFindings(findings, {
+    shrunk: findShrunkReason(judged, shrunk) && shrunk?.findings,
+    // If the run missed a performance limit, do not call it valid on Maelstrom. Maelstrom never checks those
+    // limits.
+    isValid:
+      judged.status === "valid" && judged.fatalMistake === undefined && findings[0]?.kind !== "missed-limit",
+  });
 }
 
 /**
@@ -76,25 +123,12 @@ export function listFindings(judged: JudgedRun): readonly Finding[] {
   return [{ ...reason, severity: "error" }, ...findings.filter((finding) => !isReplaced(finding))];
 }
 
-/** The checkers and the engine report these as warnings, because they prove no mistake of the nodes. */
-const KINDS_WITHOUT_VERDICT: ReadonlySet<Finding["kind"]> = new Set([
-  "cycle-search-timeout",
-  "empty-transaction-graph",
-  "huge-offset",
-  "incomparable-ids",
-  "initial-value",
-  "negative-offset",
-  "never-ok",
-  "only-empty-polls",
-  "unchecked-model",
-  "undecided",
-  "unseen",
-] as const);
-
-function findReason(judged: JudgedRun): Finding | undefined {
-  const { valid, findings, interrupted = null, part } = judged;
+/** Returns the finding that decides the outcome, with the severity that its checker gave it. */
+export function findReason(judged: JudgedRun): Finding | undefined {
+  const { valid, interrupted = null, part } = judged;
   if (part?.finding) return part.finding;
-  if (valid === true) return undefined;
+  if (decideOutcome(judged) === "valid") return undefined;
+  const { findings } = judged;
   const [first] = findings;
   if (interrupted !== null) {
     // Findings may be artifacts of the interruption, unless a part failed for them or a flood ended the run.
@@ -102,29 +136,29 @@ function findReason(judged: JudgedRun): Finding | undefined {
     const headline = phrase("run-interrupted", { text: interrupted });
     return plainFinding("interrupted", "error", { headline, because: [phrase("report-covers-part")] });
   }
-  if (first?.severity === "error") return first;
+  if (first?.severity === "error" || failsOnlyForExit(judged)) return first;
   if (valid === false) return undefined;
   // If the requested test did not take place, that says more than any check that could not decide.
   return (
     findings.find(({ kind }) => kind === "interrupted") ??
     findings.find(({ kind }) => kind === "unfired-fault" && hasUnfiredFault(judged)) ??
-    findings.find(
-      (finding) => KINDS_WITHOUT_VERDICT.has(finding.kind) || getTraits(finding).absence === "read",
-    )
+    findings.find((finding) => getTraits(finding).explainsUnknown)
   );
 }
 
 /** Whether a message flood is the first finding, apart from uncaught errors. */
-export function hasLeadingFlood(findings: readonly Finding[]): boolean {
+function hasLeadingFlood(findings: readonly Finding[]): boolean {
   return findings.find(({ kind }) => kind !== "uncaught-error")?.kind === "flood";
 }
 
 function describeWithoutFinding(judged: JudgedRun): Headline {
   const { valid, part } = judged;
-  if (valid !== true) return { headline: `The run ${valid ? "has no verdict" : "is invalid"}.`, because: "" };
-  const pass = describePass(judged);
-  if (!part) return pass;
-  return { headline: `${(part.screenShortfalls ?? part.shortfalls).join("; ")}.`, because: pass.headline };
+  const pass = valid === true ? describePass(judged) : null;
+  if (!part) return pass ?? { headline: `The run ${valid ? "has no verdict" : "is invalid"}.`, because: "" };
+  return {
+    headline: `${(part.screenShortfalls ?? part.shortfalls).join("; ")}.`,
+    because: pass?.headline ?? "",
+  };
 }
 
 function describeMaelstromsVerdict({ valid: ours, maelstrom }: JudgedRun): MaelstromsVerdict | null {

@@ -273,11 +273,14 @@ export interface CheckRow extends Pick<CheckedRun, "isBareHistory" | "valid"> {
   readonly isUnfinished: boolean;
 }
 
-export function buildCheckRow({ name, run: checked, shrunk }: NamedRun, colours: boolean): CheckRow {
+export function buildCheckRow(
+  { name, run: checked }: NamedRun,
+  summary: RunSummary,
+  colours: boolean,
+): CheckRow {
   const { palette } = createStyle(colours);
   const { isBareHistory, valid, unfinished } = checked;
   const differences = checked.comparison?.differences.slice(0, MAX_DIFFERENCES_PER_ROW) ?? [];
-  const summary = summarizeRun(toJudgedRun(checked), shrunk);
   const cells = [
     escapeControls(name),
     checked.config.workload,
@@ -340,10 +343,10 @@ function summarizeRows(rows: readonly CheckRow[]): string {
 export function checkToJson(checked: CheckedRun, shrunk: JudgedRun | null = null): ExactRecord {
   const { verdicts, workload } = checked.results;
   const omitInventedTimes = (json: ExactJson): ExactJson => (checked.isTimed ? json : omitTimes(json));
-  const { leadsWithFinding: _, ...summary } = summarizeRun(toJudgedRun(checked), shrunk);
+  const { outcome, part, headline, because, maelstrom } = summarizeRun(toJudgedRun(checked), shrunk);
   return {
     valid: checked.valid,
-    summary,
+    summary: { outcome, part, headline, because, maelstrom },
     ...(verdicts === undefined ? {} : { verdicts: wireJson(verdicts) }),
     workload: omitInventedTimes(wireJson(workload ?? null)),
     measures: Object.fromEntries(collectRunMetrics(checked)),

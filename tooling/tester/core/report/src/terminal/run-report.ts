@@ -7,12 +7,7 @@
  */
 
 import { wasStartCrowded } from "@gossip-glomers/challenges";
-import {
-  abridgeFindings,
-  describeUnforwardedError,
-  phrase,
-  preferWholeRun,
-} from "@gossip-glomers/diagnostics";
+import { describeUnforwardedError, phrase, preferWholeRun } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents } from "@gossip-glomers/trace";
@@ -20,7 +15,7 @@ import { withExecutedLines } from "../code/cite-lines.ts";
 import { formatSeconds, pluralize } from "../format.ts";
 import { describeOperations, REPLAY_NOTES } from "../summary/describe-run.ts";
 import { explainOverload, explainSlowStart } from "../summary/overload.ts";
-import { hasLeadingFlood, listFindings, summarizeRun } from "../summary/run-summary.ts";
+import { findReason, listBriefFindings, listFindings, summarizeRun } from "../summary/run-summary.ts";
 import { renderPartVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
@@ -93,9 +88,9 @@ function addEnding(
 }
 
 /** Whether the run failed with a finding that explains why. Other reports are already short. */
-export function hasBriefReport({ status, findings, interrupted }: RunResult): boolean {
-  const isCutShortByUser = interrupted !== null && !hasLeadingFlood(findings);
-  return status !== "valid" && findings.length > 0 && !isCutShortByUser;
+export function hasBriefReport(judged: RunResult): boolean {
+  const reason = findReason(judged);
+  return reason !== undefined && reason.kind !== "interrupted";
 }
 
 interface BriefReportOptions extends RunReportOptions {
@@ -118,7 +113,7 @@ export function renderBriefReport(judged: RunResult, options: BriefReportOptions
   fields.push(renderCommand("Again", judged.again, commandColumns));
   if (timeNote !== null) fields.push(renderCommand("Time", timeNote, commandColumns));
 
-  const findings = abridgeFindings(judged.findings, { shrunk: options.shrunk?.judged.findings });
+  const findings = listBriefFindings(judged, options.shrunk?.judged ?? null);
   const abridged = { ...judged, findings };
   const lead = renderRunVerdict(abridged, colours, style.columns);
   const screen = renderScreen(judged, { lead, finding, code, shrunk: options.shrunk }, style);
