@@ -28,6 +28,10 @@ test("a return value reports its line, in a block or an arrow function", () => {
   expect(traceProbes(source)).toEqual(["at 1", "at 3"]);
 });
 
+test.each(["{ a: 1 }", "[1]", "(1)", '"a"', "-1"])("return%s needs no space", (value) => {
+  expect(traceProbes(`function f() { return${value}; }\nf();`)).toEqual(["at 1"]);
+});
+
 test("a loop reports each iteration, with or without braces", () => {
   const source =
     "for (let i = 0; i < 2; i++) {}\nfor (const a of [1]) call(a);\nlet n = 0;\nwhile (n < 1) n++;\ndo n++; while (n < 2);";

@@ -72,7 +72,8 @@ function instrument(source: string, tree: Tree): string {
 function getPrefix(node: SyntaxNode, source: string): string | null {
   if (isSubjectOfFeatureTest(node, source)) return "$optional(";
   if (isCatchCallback(node, source)) return `$at(${getLine(node, source)},$catching(`;
-  if (isLastArgument(node) || isReturnValue(node)) return `$at(${getLine(node, source)},`;
+  // The space keeps the probe apart from the keyword in `return{ … }`.
+  if (isLastArgument(node) || isReturnValue(node)) return ` $at(${getLine(node, source)},`;
   if (isLoopBodyWithoutBraces(node)) return `{$loop(${getLine(node, source)});`;
   return null;
 }
