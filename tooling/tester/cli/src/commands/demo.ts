@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { parseTestArguments, type Server } from "@gossip-glomers/engine";
 import { readTitle } from "@gossip-glomers/report/html";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
-import { runAndStore } from "@gossip-glomers/runner/explain/run-and-explain";
+import { runAndExplain } from "@gossip-glomers/runner/explain/run-and-explain";
 import { createBuiltInTest } from "@gossip-glomers/runner/run/test";
 import { PAGE_FILE } from "@gossip-glomers/runner/store/page-file";
 import { writePage } from "@gossip-glomers/runner/store/write-page";
@@ -63,7 +63,7 @@ async function runDemo({ output, interruption, directory, version }: Context): P
     const test = createBuiltInTest({ kind: "function", server }, options, seed);
     const config = { signal: interruption.signal, again: `${getCliName()} demo` };
     const storeConfig = { root: resolve(directory, options.store), version, isRepeatableByTest: false };
-    const { run, folder } = await runAndStore(test, config, storeConfig);
+    const { run, folder } = await runAndExplain(test, config, storeConfig);
     const { outcome } = run;
     if (outcome.kind === "crashed") throw new Error(`${title}: ${outcome.reason}`);
     const url = writePage(folder, outcome.judged);

@@ -25,7 +25,7 @@ import { toProcess } from "@gossip-glomers/programs/detect-language";
 import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
 import { hasBriefReport } from "@gossip-glomers/report/terminal";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
-import { runAndStore } from "@gossip-glomers/runner/explain/run-and-explain";
+import { runAndExplain } from "@gossip-glomers/runner/explain/run-and-explain";
 import { describeTest } from "@gossip-glomers/runner/result/describe-run";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 import { isPreemptible, type Test } from "@gossip-glomers/runner/run/test";
@@ -208,7 +208,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
     smallRun: verbose ? undefined : { version, onStart: announceShrinking },
   };
   const storeConfig = { root, version, onCreated: watch?.claimRun };
-  const running = runAndStore(test, config, storeConfig);
+  const running = runAndExplain(test, config, storeConfig);
   const { run, folder, shrunk } = await running.finally(() => interruption.reclaimSignals());
   output.status(null);
   const isBrief = !verbose && (run.outcome.kind === "crashed" || hasBriefReport(run.outcome.judged));

@@ -5,7 +5,7 @@ import type { Finding } from "@gossip-glomers/diagnostics";
 import { getStatus, type Invariants, parseTestArguments, selectWorkload } from "@gossip-glomers/engine";
 import { checkRun, isAboutRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
-import { runAndStore, runTest } from "@gossip-glomers/runner/explain/run-and-explain";
+import { runAndExplain, runTest } from "@gossip-glomers/runner/explain/run-and-explain";
 import { type Test, vary } from "@gossip-glomers/runner/run/test";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { traceLine } from "@gossip-glomers/trace";
@@ -103,7 +103,7 @@ export function testOneJudge(host: Host): void {
     const statuses = new Set<string>();
     const property = fc.property(drawTests(host), async (drawn) => {
       const controls = { again: "", signal: new AbortController().signal };
-      const { run, folder } = await runAndStore(await loadTest(host, drawn), controls, store);
+      const { run, folder } = await runAndExplain(await loadTest(host, drawn), controls, store);
       const { outcome } = run;
       const checked = checkRun(folder, NO_OVERRIDES, disk);
       statuses.add(checked.status);

@@ -4,13 +4,13 @@ import { type CompletedRun, defersSourceLines, type RunControls, runForVerdict }
 import type { Test } from "../run/test.ts";
 import { type Explanation, explainFailure, type SmallRunOptions } from "./explain-failure.ts";
 
-interface RunAndStoreConfig extends RunControls {
+interface RunAndExplainConfig extends RunControls {
   readonly again: string;
   readonly onVerdict?: (run: CompletedRun) => void;
   readonly smallRun?: SmallRunOptions | undefined;
 }
 
-/** Returns the run with its final verdict and its source lines. Stores nothing. */
+/** Like `runAndExplain`, but stores nothing, and stops once it has the final verdict and the source lines. */
 export async function runTest(
   test: Test,
   controls: Pick<RunControls, "signal" | "again"> = {},
@@ -20,10 +20,13 @@ export async function runTest(
   return run;
 }
 
-/** Stores the run while it happens, and then adds everything that a full report needs. */
-export async function runAndStore(
+/**
+ * Does all the work of `glomers test` for one seed, except printing. It runs the test and stores it live.
+ * Then `explainFailure` reruns it to collect what the report needs, and completes the stored run.
+ */
+export async function runAndExplain(
   test: Test,
-  config: RunAndStoreConfig,
+  config: RunAndExplainConfig,
   storeConfig: StoreConfig,
 ): Promise<Explanation & { readonly folder: string }> {
   const { onVerdict, smallRun, ...controls } = config;
