@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Installs the programs that `.ci/run` and `.ci/nightly` need, from Debian and conda-forge. A failure is ignored here,
-# since the test or check that needs the program reports that it is missing.
+# because a test fails if its language is missing, and a linter is skipped with a notice. GitHub's CI requires both.
 
 # The environments of conda-forge are kept between runs, as Debian's packages are.
 conda_folder=${XDG_CACHE_HOME:-$HOME/.cache}/glomers-ci
