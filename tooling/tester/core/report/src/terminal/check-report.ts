@@ -29,7 +29,7 @@ import {
   wireJson,
 } from "@gossip-glomers/trace";
 import { withExecutedLines } from "../code/cite-lines.ts";
-import { pluralize, truncate } from "../format.ts";
+import { pluralize, shortenValue, truncate } from "../format.ts";
 import { countLostValues, describeOperations } from "../summary/describe-run.ts";
 import { explainOverload } from "../summary/overload.ts";
 import { describeInOneLine, listFindings, type RunSummary, summarizeRun } from "../summary/run-summary.ts";
@@ -344,7 +344,7 @@ export function checkToJson(checked: CheckedRun, shrunk: JudgedRun | null = null
   const { verdicts, workload } = checked.results;
   const omitInventedTimes = (json: ExactJson): ExactJson => (checked.isTimed ? json : omitTimes(json));
   const { outcome, part, headline, because, maelstrom } = summarizeRun(toJudgedRun(checked), shrunk);
-  return {
+  return shortenFields({
     valid: checked.valid,
     summary: { outcome, part, headline, because, maelstrom },
     ...(verdicts === undefined ? {} : { verdicts: wireJson(verdicts) }),
@@ -361,7 +361,17 @@ export function checkToJson(checked: CheckedRun, shrunk: JudgedRun | null = null
       stored: wireJson(stored),
     })),
     ...(checked.part !== null && { row: partToJson(checked.part) }),
+  });
+}
+
+/** Shortens long strings at any depth, because the results and the findings repeat a value many times. */
+function shortenFields(record: ExactRecord): ExactRecord {
+  const shorten = (json: ExactJson): ExactJson => {
+    if (typeof json === "string") return shortenValue(json);
+    if (isExactList(json)) return json.map(shorten);
+    return isExactRecord(json) ? shortenFields(json) : json;
   };
+  return Object.fromEntries(Object.entries(record).map(([name, field]) => [name, shorten(field)]));
 }
 
 /** Returns the entry of `--json` for a run that could not be checked. It has the fields of any other entry. */
