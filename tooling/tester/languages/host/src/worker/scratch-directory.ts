@@ -5,10 +5,10 @@
  * of a process share. So the whole process moves to a scratch folder, and such servers take turns. Their I/O
  * can outlast a run, so the process moves back only after their workers have ended.
  */
-import { constants, cpSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { constants, cpSync, lstatSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { RunFolders } from "@gossip-glomers/simulator/node";
-import { ifAccessible } from "@gossip-glomers/trace/file-system";
+import { ifAccessible, listNames } from "@gossip-glomers/trace/file-system";
 import { createCopyRoot } from "../files/copy-roots.ts";
 import type { SimulationWorker } from "./simulation-worker.ts";
 
@@ -24,7 +24,7 @@ export interface Turn {
    * and may remember both folders, so both outlive the runs.
    */
   enterForLoad(): string;
-  /** Moves to a new copy of that folder, so that a run sees what the packages wrote, but no earlier run. */
+  /** Moves to an unchanged copy of that folder, so that a run sees what the packages wrote, but no earlier run. */
   enterForRun(): void;
 }
 
@@ -39,7 +39,8 @@ interface Absence {
   readonly userDirectory: string;
   readonly workers: Set<SimulationWorker>;
   readonly projects: Map<CopyProject, Project>;
-  latestRunRoot?: string;
+  /** `stamp` describes this copy and its source, as they were before the run. */
+  latestRun?: { readonly root: string; readonly stamp: string };
 }
 
 let absence: Absence | null = null;
@@ -67,11 +68,11 @@ export async function returnToUserDirectory(): Promise<void> {
   if (absence === null) return;
   await enqueue(async () => {
     if (absence === null) return;
-    const { userDirectory, workers, projects, latestRunRoot } = absence;
+    const { userDirectory, workers, projects, latestRun } = absence;
     await Promise.all([...workers].map((worker) => worker.endAndWait()));
     process.chdir(userDirectory);
     absence = null;
-    removeCopy(latestRunRoot);
+    removeCopy(latestRun?.root);
     for (const { folders, root } of projects.values()) {
       folders.remove();
       removeCopy(root);
@@ -104,13 +105,33 @@ function createTurn(current: Absence, { folders, root, workingDirectory }: Proje
       return mkdtempSync(join(folders.prepareScratchFolder("data"), "packages-"));
     },
     enterForRun() {
-      const runRoot = createCopyRoot();
-      cpSync(root, runRoot, { recursive: true, verbatimSymlinks: true, mode: constants.COPYFILE_FICLONE });
+      const previous = current.latestRun;
+      // Reuse the last run's copy if nothing has changed, because copying a large folder takes longer than a run.
+      const isReusable =
+        previous !== undefined && previous.stamp === stampTree(root) + stampTree(previous.root);
+      const runRoot = isReusable ? previous.root : duplicate(root);
       const directory = join(runRoot, relative(root, workingDirectory));
       mkdirSync(directory, { recursive: true });
       process.chdir(directory);
-      removeCopy(current.latestRunRoot);
-      current.latestRunRoot = runRoot;
+      if (isReusable) return;
+      removeCopy(previous?.root);
+      current.latestRun = { root: runRoot, stamp: stampTree(root) + stampTree(runRoot) };
     },
   };
+}
+
+function duplicate(root: string): string {
+  const copy = createCopyRoot();
+  // Keep the old times, so that a write within the same tick of the file system's clock changes the stamp.
+  const options = { recursive: true, verbatimSymlinks: true, preserveTimestamps: true };
+  cpSync(root, copy, { ...options, mode: constants.COPYFILE_FICLONE });
+  return copy;
+}
+
+/** Returns a text that changes whenever anything at or below `path` does. Does not follow links. */
+function stampTree(path: string): string {
+  const stats = ifAccessible(() => lstatSync(path));
+  const names = stats?.isDirectory() ? listNames(path) : [];
+  const children = names.map((name) => stampTree(join(path, name)));
+  return `${path} ${stats?.size} ${stats?.mtimeMs} ${stats?.ctimeMs}\n${children.join("")}`;
 }
