@@ -11,6 +11,9 @@ import {
 /** The highest rate that a sweep chooses by default. */
 const MAX_SWEEP_RATE = 50;
 
+/** A client waits for each reply, so a node's handlers overlap only if it has several clients. */
+const MIN_CLIENTS_PER_NODE = 2;
+
 export interface SweepOffer {
   readonly purpose: string;
   readonly command: string;
@@ -25,8 +28,8 @@ export function getRequiredOptions(part: Part): TestOptions {
 }
 
 /**
- * Returns a sweep that varies only the timing of a test, so that it passes any node that is correct for that
- * test. For a cluster, a second sweep adds the faults that such a node need not survive.
+ * Returns a sweep that varies the timing of a test, and lets requests overlap on each node. It adds no faults to
+ * the test's own. For a cluster, a second sweep adds the faults that such a node need not survive.
  */
 export function listSweepOffers(test: TestOptions, program: Program, cliName: string): readonly SweepOffer[] {
   function buildCommand(options: readonly string[]): string {
@@ -38,7 +41,7 @@ export function listSweepOffers(test: TestOptions, program: Program, cliName: st
   }
   const offers = [
     {
-      purpose: "Search for races and deadlocks, with many seeds",
+      purpose: "Search for races and deadlocks, with many seeds and concurrent requests",
       command: buildCommand(listConditionArguments(test)),
     },
   ];
@@ -51,10 +54,11 @@ export function listSweepOffers(test: TestOptions, program: Program, cliName: st
   return offers;
 }
 
-/** Keeps the test's nodes, clients and consistency models, on which a correct node may rely. */
+/** Keeps the test's nodes and consistency models, on which a correct node may rely. */
 function listClusterArguments(test: TestOptions): readonly string[] {
   const { workload, nodes, concurrency, consistencyModels } = test;
-  const args = ["--node-counts", String(nodes.length), "--concurrency", String(concurrency)];
+  const clientCount = Math.max(concurrency, MIN_CLIENTS_PER_NODE * nodes.length);
+  const args = ["--node-counts", String(nodes.length), "--concurrency", String(clientCount)];
   if (workload.startsWith("txn-")) args.push("--consistency-models", consistencyModels.join(","));
   return args;
 }

@@ -43,6 +43,10 @@ it("only the second, harsher sweep fails a node that does not tolerate duplicate
   expect((await run(harsher, options, "kafka")).code).toBe(1);
 });
 
+it("the sweep gives each node two clients, so that its handlers can race", () => {
+  expect(listSweeps("4")[0]).toContain("--node-counts 3 --concurrency 6 ");
+});
+
 it("the sweep has partitions only after a part that requires them", () => {
   const partitioned = OFFICIAL_PARTS.filter(({ id }) => listSweeps(id)[0]?.includes("--faults partition "));
   expect(partitioned.map(({ id }) => id)).toEqual(["2", "3c", "3d", "3e", "4", "6b", "6c"]);
