@@ -27,10 +27,8 @@ export function listOpenLaterParts(
   store: string,
   context: Context,
 ): readonly Part[] {
-  const laterParts = listLaterParts(current);
-  const folders = laterParts.map((part) => locateNodeFolder(part, program, context));
-  const solvedIds = listSolvedIds(laterParts, [context.directory, ...folders], store, context);
-  return laterParts.filter(({ id }) => !solvedIds.includes(id));
+  const solved = listSolvedParts(program, [], store, context);
+  return listLaterParts(current).filter((part) => !solved.some(({ id }) => id === part.id));
 }
 
 export function planRoute([next, ...others]: readonly Part[]): Route {
