@@ -96,7 +96,7 @@ describe("the 5b to compare with", () => {
     recordResults(improved, [createResult("5b", "passed", 1)]);
     expect(lookUp5b(improved)).toEqual({
       metrics: new Map([["msgs/op", 9]]),
-      name: "the stored 5b of this program",
+      name: "an earlier 5b run of this program",
       isSameProgram: false,
     });
   });
@@ -114,7 +114,7 @@ describe("the 5b to compare with", () => {
     expect(lookUp5b(await edit("leader"))).toMatch(/^run 5b first/);
     recordResults(await sibling.edit("lin-kv"), [createResult("5b", "passed", 9)]);
     expect(lookUp5b(await edit("leader"))).toMatchObject({
-      name: "the stored 5b of ../5b/node.py",
+      name: "an earlier 5b run of ../5b/node.py",
       isSameProgram: false,
     });
     expect(lookUp5b(await edit("lin-kv"))).toMatchObject({ isSameProgram: true });

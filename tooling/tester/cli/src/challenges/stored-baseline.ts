@@ -24,7 +24,7 @@ export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
     const owner = isOwn ? "this program" : relative(directory, pass.program) || ".";
     return {
       metrics: new Map([["msgs/op", pass.msgsPerOp]]),
-      name: `the stored ${pass.row} of ${escapeControls(owner)}`,
+      name: `an earlier ${pass.row} run of ${escapeControls(owner)}`,
       isSameProgram: isResultOf(pass, snapshot),
     };
   }

@@ -38,7 +38,7 @@ export function renderTestSection(workload: WorkloadName, options: string): stri
 
     npm install && npm test
 
-To check many seeds of the whole workload from a test, use \`simulate\`. Install it with the folder of your \`glomers\` clone in place of CLONE:
+To check many seeds of the whole workload from a test, use \`simulate\`. Install it from the Git clone that you got \`glomers\` from. Replace CLONE with that folder's path:
 
     npm pack CLONE && npm install --save-dev ./glomers-*.tgz
 

@@ -44,7 +44,7 @@ const REPLY_CHECKS: readonly Check[] = [
 ];
 
 const FINAL_READS =
-  "A value is acknowledged once it gets a `broadcast_ok` reply. After a pause, the test ends with a read on each node. Earlier reads may be incomplete, but what they return must not get lost.";
+  "A value is acknowledged once it gets a `broadcast_ok` reply. After a pause, the test ends with a read on each node. Earlier reads may be incomplete. Once any read has returned a value, the final reads must return it too.";
 
 const NO_FAILED_REQUEST = "A client waits 5 s. One error or timeout fails the part.";
 
@@ -143,9 +143,9 @@ const CONDITIONS = {
     checks: ["unseen-message"],
   },
   commits: {
-    text: "A node lists the offsets that clients committed last.",
+    text: "In the end, a node lists the offsets that clients committed last.",
     details:
-      "It must list each key for which it has acknowledged a commit, and never an offset that no client committed. It may list an older commit until the test ends.",
+      "Before that, it may list an older commit. It must list each key for which it has acknowledged a commit, and never an offset that no client committed.",
     checks: ["wrong-commit"],
   },
 

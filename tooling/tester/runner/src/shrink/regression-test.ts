@@ -10,7 +10,8 @@ const MISS_PROBABILITY = 0.001;
  * Every edit moves the preemption points, so the test may pass despite the bug. More seeds would not help. A
  * shrunk run has few operations, so a seed rarely preempts the right line.
  */
-const PREEMPTION_CAVEAT = "Any edit moves the pauses, so a pass proves little. Confirm a fix with a sweep.";
+const PREEMPTION_CAVEAT =
+  "The failure depends on where a thread is preempted, which any edit can change. So confirm a fix with a sweep.";
 
 /** @param isPreempted - whether the failure depends on where the program is preempted */
 export function describeRegressionTest(file: string, isPreempted: boolean): string {

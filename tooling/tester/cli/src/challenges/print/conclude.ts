@@ -3,7 +3,7 @@
  * words them and lays them out.
  */
 
-import type { Part, RunName } from "@gossip-glomers/challenges";
+import { limitsLatency, type Part, type RunName } from "@gossip-glomers/challenges";
 import { shellQuote } from "@gossip-glomers/engine";
 import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
 import { describeCloseVerdict, type PartSummary, type TestResult } from "@gossip-glomers/report/terminal";
@@ -24,12 +24,12 @@ import {
   type Step,
   toOfficialPart,
 } from "../course/next-step.ts";
-import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
+import { listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
 import type { DecidedPart, PartResult, Report } from "../part-result.ts";
 import type { TestedProgram } from "../run/run-programs.ts";
 
 export interface PassConclusion {
-  /** Set if the program met performance limits only in virtual time. */
+  /** Set if the program met latency limits only in virtual time. */
   readonly realTime: { readonly isCloseToLimit: boolean; readonly command: string | null } | null;
   readonly sweeps: readonly SweepOffer[];
   /** Null in watch mode, where a key leads to the next part. */
@@ -93,7 +93,7 @@ function offerRealTime(
   options: ChallengesOptions,
   { directory }: Context,
 ): PassConclusion["realTime"] {
-  const limited = parts.findLast(hasLimits);
+  const limited = parts.findLast(limitsLatency);
   if (program.subject.kind !== "module" || limited === undefined) return null;
   if (hasRunInRealTime(attempts.get(limited.id))) return null;
   return {

@@ -82,7 +82,7 @@ test("an intermediate read shows both writes, and does not call an indeterminate
   const history = serial(info("[[:w 9 1] [:w 9 2]]"), ok("[[:r 9 1]]"));
   const [finding] = checkRwRegister(runOfHistory(history)).findings;
   expect(finding?.story.steps.map(({ sentence }) => sentence).slice(0, 2)).toEqual([
-    "process 0 writes 1 to key 9, writes 2",
+    "process 0 writes 1 to key 9, writes 2 to it",
     "process 0 receives no reply",
   ]);
 });

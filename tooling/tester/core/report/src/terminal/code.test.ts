@@ -384,7 +384,7 @@ it("does not count the replies for which there is no room as more requests", () 
     runOfEvents([...requests, ...replies]),
     createStyle(false),
   );
-  expect(listing).toMatch(/→ .*→ .*, 2 received$/);
+  expect(listing).toMatch(/→ .*, 1 more, 2 messages received$/);
 });
 
 describe("for a value that a read lacks", () => {

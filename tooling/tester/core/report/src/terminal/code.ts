@@ -389,7 +389,7 @@ function fitNotes({ messages, values }: Notes, width: number, kept = MAX_MESSAGE
 
 /**
  * Counts the messages after the first `kept`. "2 more" reads as more of the last message shown, so messages in
- * the other direction are counted separately, as in "2 received".
+ * the other direction are counted separately, as in "2 messages received".
  */
 function countOmittedMessages(messages: readonly MessageNote[], kept: number): string[] {
   const lastShown = messages[kept - 1];
@@ -398,7 +398,10 @@ function countOmittedMessages(messages: readonly MessageNote[], kept: number): s
   const opposite = omitted.filter(({ direction }) => direction !== lastShown.direction);
   const counts: string[] = [];
   if (omitted.length > opposite.length) counts.push(`${omitted.length - opposite.length} more`);
-  if (opposite[0] !== undefined) counts.push(`${opposite.length} ${opposite[0].direction}`);
+  if (opposite[0] !== undefined) {
+    const noun = opposite.length === 1 ? "message" : "messages";
+    counts.push(`${opposite.length} ${noun} ${opposite[0].direction}`);
+  }
   return counts;
 }
 

@@ -282,7 +282,7 @@ export const TRANSACTION_WORDING = {
 function formatMicroOp({ f, key, value }: RequestedMicroOp, previous: RequestedMicroOp | undefined): string {
   const isSameKey = previous?.key === key;
   if (f === "read") return isSameKey ? "reads it" : `reads key ${key}`;
-  return isSameKey ? `${f}s ${value}` : `${f}s ${value} to key ${key}`;
+  return isSameKey ? `${f}s ${value} to it` : `${f}s ${value} to key ${key}`;
 }
 
 function formatRead({ key, result }: ReturnedRead): string {
