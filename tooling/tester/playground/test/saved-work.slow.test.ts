@@ -122,7 +122,7 @@ browserTest("a link opens its own run, and a failed test appears only on request
   };
   await expectSharedRun();
   await press(page, "Show that run");
-  await page.locator(".explanation .verdict", { hasText: "Failed" }).waitFor();
+  await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
   await press(page, "Back to my run");
   await expectSharedRun();
 });

@@ -45,7 +45,7 @@ browserTest("the first result appears before the page has loaded, and early clic
   const { baseUrl, close } = await servePage(rest);
   const { page, errors } = await openIsolatedPage("about:blank");
   await page.goto(`${baseUrl}#3c`, { waitUntil: "commit" });
-  await page.locator(".explanation .verdict", { hasText: "Failed" }).waitFor();
+  await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
   await page.getByRole("button", { name: "Download project" }).click();
   await page.getByRole("button", { name: "Show a solution" }).click();
   const download = page.waitForEvent("download");
@@ -130,7 +130,7 @@ browserTest("a slow run hides the last result, and a failed extra test can be sh
   await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();
   await page.getByRole("button", { name: "Remove partition" }).click();
   await page.getByRole("button", { name: "Show that run" }).click();
-  await page.locator(".explanation .verdict", { hasText: "Failed" }).waitFor();
+  await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
   expect(errors).toEqual([]);
 });
 

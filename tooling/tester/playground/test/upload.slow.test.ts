@@ -75,7 +75,7 @@ browserTest("Maelstrom's runs open from a dropped folder, a zip and a tar.gz", a
     await uploadMethods[index]?.(run);
     await page.locator(".explanation h1", { hasText: getExpectedHeadline(run) }).waitFor();
     expect(await page.locator(".explanation .verdict").textContent()).toBe(
-      { true: "Valid", false: "Failed", unknown: "Unknown" }[`${checkOnDisk(run).valid}`],
+      { true: "Valid", false: "Invalid", unknown: "Unknown" }[`${checkOnDisk(run).valid}`],
     );
   }
   expect(errors).toEqual([]);
@@ -97,7 +97,7 @@ browserTest(
     // Several workloads have reads, so the history does not determine one.
     await waitForReason("choose the workload above");
     await page.getByLabel("Workload").selectOption("lin-kv");
-    await page.locator(".explanation .verdict", { hasText: "Failed" }).waitFor();
+    await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
     await chooseFile(page, "history.edn", "(nothing <b>of</b> the kind)");
     await waitForReason("history.edn, line 1");
     await chooseFile(page, "run.zip", zipSync({ "history.edn": Buffer.from(history) }).subarray(0, 50));

@@ -32,7 +32,7 @@ import { writePartFile } from "@gossip-glomers/runner/store/part-file";
 import { renderRunPage, writePage } from "@gossip-glomers/runner/store/write-page";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
-import type { Execution } from "@gossip-glomers/trace";
+import { type Execution, runOfEvents } from "@gossip-glomers/trace";
 import { disk } from "@gossip-glomers/trace/store";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
@@ -213,7 +213,7 @@ describe.runIf(hasBrowser)("the page", () => {
       expect(readTitle(readFileSync(fileURLToPath(valid), "utf8"))).toMatch(/\w.*\.$/);
 
       await open(await runAndWritePage(unreplicatedNodes[workload], `${args} --node-count 3`));
-      expect(await page.locator(".verdict").textContent()).toBe("Failed");
+      expect(await page.locator(".verdict").textContent()).toBe("Invalid");
       expect(await readHeadline()).toMatch(/\w.*\.$/);
       expect(await isStepOnFirstScreen()).toBe(true);
       await page.setViewportSize(PHONE);
@@ -604,6 +604,23 @@ describe.runIf(hasBrowser)("the page", () => {
     });
     await openStoredRun(run);
     expect(await page.locator("#messages tbody tr").textContent()).toContain("init");
+  });
+
+  it("names no client and no node of an operation if Maelstrom's log does not", async () => {
+    const run = mkdtempSync(join(folder, "unnamed-"));
+    const source = new URL("../check-runs/crashed-maelstrom-runs/interrupted-extra-field", import.meta.url);
+    cpSync(source, run, { recursive: true });
+    await openStoredRun(run);
+    await page.getByText(/^at 0\.402\ss$/).waitFor();
+  });
+
+  it("offers no timeline for a run that ended at its start, and lists its messages", async () => {
+    const judged = await runUniqueIds(1);
+    const run = runOfEvents(judged.run.events.filter(({ kind }) => kind === "send").slice(0, 1));
+    await open(savePage(renderPage(buildPageData(judged), gzipSync(printTrace({ ...judged, run })))));
+    expect(await page.locator("#run").textContent()).toContain("nothing was recorded after time 0");
+    expect(await page.locator("#messages").textContent()).toContain("init");
+    expect(await page.locator("#messages").textContent()).not.toContain("timeline");
   });
 
   it("says which part cannot be drawn, and shows the others", async () => {

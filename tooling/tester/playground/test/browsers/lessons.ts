@@ -115,7 +115,7 @@ const SURVIVED_SLIPS: readonly Slip[] = [
 const POLLING = { timeout: 240_000, interval: 100 };
 
 /** "Valid" alone is not final, because grading follows it. */
-const FINAL_VERDICT = /Solved|Not solved|Failed|Stopped|Valid, but|Unknown/;
+const FINAL_VERDICT = /Solved|Not solved|Invalid|Failed|Stopped|Valid, but|Unknown/;
 
 export function describeLessons(name: keyof typeof ENGINES): void {
   const engine = ENGINES[name];

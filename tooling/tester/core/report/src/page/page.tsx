@@ -270,7 +270,7 @@ function pickDefaultSample(samples: readonly SampleValue[], run: Run | null): st
   return samples.find(({ name }) => name === wanted)?.value.toString() ?? null;
 }
 
-const OUTCOME_LABELS = { valid: "Valid", invalid: "Failed", failed: "Failed", unknown: "Unknown" };
+const OUTCOME_LABELS = { valid: "Valid", invalid: "Invalid", failed: "Failed", unknown: "Unknown" };
 
 function Verdict({
   outcome,
