@@ -130,9 +130,9 @@ describe("checking one run", () => {
     ];
 
     /** @param results - null if it was killed before there were any */
-    function storeRun(results: string | null): void {
+    function storeRun(results: string | null, furtherEvents: readonly object[] = []): void {
       mkdirSync(join(store, "echo/run"), { recursive: true });
-      const lines = [header, ...events].map((line) => `${JSON.stringify(line)}\n`);
+      const lines = [header, ...events, ...furtherEvents].map((line) => `${JSON.stringify(line)}\n`);
       writeFileSync(join(store, "echo/run/trace.jsonl"), lines.join(""));
       if (results !== null) writeFileSync(join(store, "echo/run/results.edn"), results);
     }
@@ -150,8 +150,21 @@ describe("checking one run", () => {
         agrees: null,
       });
       expect((await check(["echo", "echo"], {}, false, store)).out).toMatch(
-        / UNKNOWN +UNKNOWN +– +The run was interrupted .*\n[\s\S]*\n0 of 0 stored verdicts agree with ours\. 2 runs did not finish\.$/,
+        / UNKNOWN +UNKNOWN +– +The run was interrupted .*\n[\s\S]*\n2 runs have no verdict to compare\.$/,
       );
+    });
+
+    test.each([
+      ["SIGINT", exitCode.unknown],
+      ["SIGSEGV", exitCode.crashed],
+    ])("and in which %s ended a node exits with %i after Ctrl-C", async (signal, expectedCode) => {
+      const fault = { fault: "exited", code: null, signal, stderr: [], stdout: [] };
+      storeRun('{:interrupted "interrupted by SIGINT (Ctrl-C)", :valid? :unknown}', [
+        { kind: "fault", at: 30, node: "n0", fault },
+      ]);
+      const { code, out } = await check(["echo/run"], {}, false, store);
+      expect(code).toBe(expectedCode);
+      expect(out.includes("n0 was terminated")).toBe(expectedCode === exitCode.crashed);
     });
 
     test("exits with 255 and the stored cause if the test crashed", async () => {

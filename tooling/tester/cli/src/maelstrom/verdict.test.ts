@@ -26,7 +26,7 @@ test("a run without a history gets a report, but no verdict", () => {
   );
 });
 
-test("an unknown verdict is blamed on a missing gnuplot, and ours is said to differ for that reason", () => {
+test("an unknown verdict is blamed on a missing gnuplot, and ours is not compared with it", () => {
   const directory = createProject({});
   writeRunWithoutGraphs(`${directory}/run`);
   const run = recheck(`${directory}/run`, NO_OVERRIDES);
@@ -34,6 +34,6 @@ test("an unknown verdict is blamed on a missing gnuplot, and ours is said to dif
     "it could not draw its graphs, because gnuplot is missing or failed",
   );
   expect(renderRecheck(run, directory, { colours: false }).replace(/\s+/g, " ")).toContain(
-    "The run was saved as UNKNOWN. Checking it again gives another verdict, for the reason above",
+    "UNKNOWN: no verdict to compare with, so the one above is ours alone",
   );
 });

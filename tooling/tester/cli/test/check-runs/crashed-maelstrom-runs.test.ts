@@ -103,7 +103,7 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: (
   ["no-topology", 255, "maelstrom-crashed", phrase("replied-only-to-init", { node: "n0", type: "topology" })],
   ["unknown-peer", 1, "destination-unknown", '"n3"', phrase("advice-known-peers")],
   ["too-few-clients", 255, "maelstrom-crashed", phrase("advice-double-concurrency")],
-  ["no-gnuplot", 0, "difference-excused", "VALID", phrase("advice-install-tool", { tool: "gnuplot" })],
+  ["no-gnuplot", 0, undefined, "VALID", phrase("advice-install-tool", { tool: "gnuplot" })],
   ["out-of-memory", 0, undefined, "VALID", "OutOfMemoryError", phrase("advice-enlarge-heap")],
   ["killed-in-analysis", 0, undefined, "VALID", phrase("analysis-breaks-off")],
   ["no-git", 255, "maelstrom-crashed", phrase("advice-install-tool", { tool: "git" })],
@@ -134,6 +134,21 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: (
   const { findings } = JSON.parse((await check(RUNS, name, true)).out);
   expect(findings[0]?.story.phrases.headline.id).toBe(headline);
 });
+
+test.each(["no-gnuplot", "checker-throws", "out-of-memory"])(
+  "%s has no stored verdict to compare with, alone and in a table",
+  async (name) => {
+    const { unwrapped } = await check(RUNS, name);
+    expect(unwrapped).toContain("UNKNOWN: no verdict to compare with, so the one above is ours alone");
+    expect(unwrapped).not.toContain("valid?");
+    const directory = createStore(name);
+    copyFolder(join(RUNS, "no-git"), join(directory, "store/no-git"));
+    const { out } = await check(directory, "store");
+    expect(out).toMatch(/ VALID +UNKNOWN +– /);
+    expect(out).toMatch(/^store\/no-git .* UNKNOWN +CRASHED +– /m);
+    expect(out).toMatch(/\n2 runs have no verdict to compare\.$/);
+  },
+);
 
 test.each(["exit-after-init", "exit-in-the-middle"])(
   "%s blames neither a request nor the launch",
@@ -362,7 +377,7 @@ describe("a store with a finished run and a crashed one", () => {
     const { code, out } = await check(createMixedStore(), "store");
     expect(code).toBe(0);
     expect(out).toMatch(/^store\/echo\/2 +echo +UNKNOWN +CRASHED +– .*n0 exited with status 1\./m);
-    expect(out).toContain("1 of 1 stored verdicts agree with ours. 1 run did not finish.");
+    expect(out).toContain("1 of 1 stored verdicts agree with ours. 1 run has no verdict to compare.");
   });
 
   test("has both in JSON", async () => {

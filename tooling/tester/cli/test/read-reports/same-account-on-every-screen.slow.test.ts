@@ -18,7 +18,7 @@ interface Entry {
 }
 
 const PHONE = { width: 390, height: 844 };
-const PAGE_LABELS = { valid: "Valid", invalid: "Failed", failed: "Failed", unknown: "Unknown" };
+const PAGE_LABELS = { valid: "Valid", invalid: "Invalid", failed: "Failed", unknown: "Unknown" };
 const JSON_VERDICTS = { valid: "passed", invalid: "failed", failed: "failed", unknown: "unknown" };
 
 /** Commands that make a run, by the name under which the store gets it. */
@@ -92,8 +92,8 @@ it("the terminal and the table agree with check --json, which omits no run", asy
     expect(unwrap(out), directory).toContain(summary.headline);
     const [, , ours, , , ...text] =
       table.find((row) => row.startsWith(`${directory} `))?.split(/ {2,}/) ?? [];
-    // A run that does not name its workload cannot be checked.
-    expect([status, "–"], directory).toContain(ours);
+    expect(ours, directory).toBe(status);
+    expect(text.join(" "), directory).toContain(summary.part ?? "");
     expect(text.join(" "), directory).toContain(summary.headline);
   }
 });
@@ -163,13 +163,14 @@ describe.runIf(hasBrowser)("in a browser", () => {
     await expect.poll(() => page.locator("td.unchecked").count(), { timeout: 60_000 }).toBe(0);
     expect(await page.locator("a:focus").textContent()).toBe("corpus/echo/012");
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(PHONE.width);
+    expect((await link.boundingBox())?.height, "a name fits on one line").toBeLessThan(30);
     const rows = await page.locator("tbody tr").allInnerTexts();
 
     await page.setViewportSize(PHONE);
     for (const { directory, summary } of entries) {
       const { outcome, part, headline, maelstrom } = summary;
       const name = directory.slice("runs/".length);
-      const [, shownOutcome, text] = rows.find((row) => row.startsWith(`${name}\t`))?.split("\t") ?? [];
+      const [, shownOutcome, text] = rows.find((row) => row.startsWith(`${name}\n`))?.split("\n") ?? [];
       expect([shownOutcome, text], name).toEqual([part ?? outcome, expect.stringContaining(headline)]);
 
       await page.goto(`${url}/run/${name}/`);

@@ -84,7 +84,7 @@ describe.concurrent("a finished run", () => {
     expect(code).toBe(2);
     expect(out).toMatch(/^UNKNOWN +Maelstrom .*gnuplot/m);
     expect(out).toMatch(/\nVALID {4}echo .*store\//);
-    expect(out).toMatch(/^Stored +The run was saved as UNKNOWN\./m);
+    expect(out).toMatch(/^Stored +UNKNOWN: no verdict to compare with/m);
     expect(out).toMatch(toPattern(phrase("excuse-no-graphs")));
   });
 

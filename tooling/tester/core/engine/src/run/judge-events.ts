@@ -6,6 +6,7 @@ import { checkInvariants } from "../invariants/check-invariants.ts";
 import { buildTestCommand } from "../options/command-line.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { blameVirtualTime, createCrashedOutcome } from "./crash.ts";
+import { dropInterruptedExits } from "./interrupted-exits.ts";
 import { hasExcusedDelay, judgeRun } from "./judge-run.ts";
 import type { RunOutcome, RunResult } from "./outcome.ts";
 import { readRecordedChecks } from "./recorded-checks.ts";
@@ -60,7 +61,7 @@ function buildResult(
   const fatalMistake = stopReason?.kind === "ended early" ? stopReason.mistake : undefined;
   const { options, seed, signal, omitsCostlyWarnings = false } = config;
   const header = buildTraceHeader(options, seed);
-  const run = runOfEvents(events);
+  const run = runOfEvents(signal?.aborted === true ? dropInterruptedExits(events) : events);
   const isCutShort = signal?.aborted === true || fatalMistake !== undefined;
   const verdict = judgeRun(run, getWorkload(config), {
     ...readRecordedChecks(header),

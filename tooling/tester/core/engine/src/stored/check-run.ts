@@ -48,6 +48,7 @@ import {
 import { parseTestArguments } from "../options/command-line.ts";
 import { OptionError } from "../options/option.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
+import { dropInterruptedExits } from "../run/interrupted-exits.ts";
 import { judgeRun, withReplies } from "../run/judge-run.ts";
 import type { JudgedRun } from "../run/outcome.ts";
 import { decideStatus, readValidity, type Status } from "../run/status.ts";
@@ -64,6 +65,7 @@ import {
   type Comparison,
   compareResults,
   type ExpectedDifference,
+  isMissingVerdict,
   withoutDurations,
 } from "./compare-results.ts";
 import { noteDefaultModel } from "./configure-workload.ts";
@@ -275,7 +277,10 @@ export function checkRun(
         ...(stored.timed || isBareHistory
           ? []
           : [plainFinding("no-times", "warning", { headline: phrase("no-times") })]),
-        ...(comparison?.expected ?? []).map(explainExpectedDifference),
+        // `failedAnalysis` explains a missing verdict.
+        ...(comparison?.expected ?? [])
+          .filter((each) => !isMissingVerdict(each))
+          .map(explainExpectedDifference),
       ],
       { isCutShort },
     ),
@@ -287,7 +292,7 @@ export function checkRun(
     const experiments = repeatsStoredResults ? readStoredExperiments(directory, files) : null;
     return experiments === null ? triaged() : applyExperiments(run, triaged(), experiments);
   });
-  const failedAnalysis = explainFailedAnalysis(stored, log);
+  const failedAnalysis = explainFailedAnalysis(stored, log, comparison);
   // Lazy, because a store's table shows none of this, and updating a command parses its options.
   const getOrigin = lazily(() => readOrigin(stored, files));
   return {
@@ -495,8 +500,11 @@ function findFaultyNodes({ nodeFaults }: Run, crash: TestCrash | null): Readonly
  * Builds the checkers' input. Maelstrom records node faults only in its log. They are added here, so that
  * they are reported as in one of our runs.
  */
-function buildRun({ trace, history, journal, timed }: StoredRun, log: RunLog | null): Run {
-  if (trace !== null) return runOfEvents(trace.events);
+function buildRun({ trace, results, history, journal, timed }: StoredRun, log: RunLog | null): Run {
+  if (trace !== null) {
+    const isInterrupted = results?.interrupted !== undefined;
+    return runOfEvents(isInterrupted ? dropInterruptedExits(trace.events) : trace.events);
+  }
   const faults = listLoggedFaults(log);
   // A run without events gets no message counts, which is better than counts of zero.
   if (journal === null)

@@ -96,6 +96,11 @@ export function compareResults(
   };
 }
 
+/** Whether the difference is only that a stored verdict, or that of one checker, is `:unknown`. */
+export function isMissingVerdict({ field, stored }: Difference): boolean {
+  return field.endsWith("valid?") && stored instanceof Keyword;
+}
+
 function isExpected(difference: AnyDifference): difference is ExpectedDifference {
   return "reason" in difference;
 }

@@ -4,13 +4,20 @@
 import { describeFailedAnalysis, type Phrase, phrase } from "@gossip-glomers/diagnostics";
 import type { RunLog } from "@gossip-glomers/maelstrom";
 import { type Datum, isRecord, itemsOf, printEdn, type StoredRun } from "@gossip-glomers/trace";
+import { type Comparison, isMissingVerdict } from "./compare-results.ts";
 
 /** Returns an empty list if the analysis completed, or never began. */
-export function explainFailedAnalysis({ results, trace }: StoredRun, log: RunLog | null): readonly Phrase[] {
+export function explainFailedAnalysis(
+  { results, trace }: StoredRun,
+  log: RunLog | null,
+  comparison: Comparison | null,
+): readonly Phrase[] {
   if (trace !== null) return [];
   if (results !== null) {
     const failure = findThrowingChecker(results, []);
-    return failure === null ? [] : describeFailedAnalysis(failure.checker, failure.exception);
+    if (failure !== null) return describeFailedAnalysis(failure.checker, failure.exception);
+    const excused = comparison?.expected.find(isMissingVerdict);
+    return excused === undefined ? [] : [excused.reason];
   }
   if (log?.stage !== "analysing") return [];
   if (log.crash?.kind !== "other") return [phrase("analysis-breaks-off")];

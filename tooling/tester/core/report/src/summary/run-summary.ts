@@ -164,7 +164,8 @@ function describeWithoutFinding(judged: JudgedRun): Headline {
 function describeMaelstromsVerdict({ valid: ours, maelstrom }: JudgedRun): MaelstromsVerdict | null {
   if (maelstrom === undefined) return null;
   const { valid, failedAnalysis } = maelstrom;
-  if (failedAnalysis.length > 0)
+  // One checker can refute a history although another has failed.
+  if (failedAnalysis.length > 0 && valid !== false)
     return {
       valid,
       note: `Maelstrom reached no verdict, so this one is ours alone. ${render(failedAnalysis)}`,

@@ -112,7 +112,7 @@ export function renderCheck({ name, run: checked, shrunk }: NamedRun, options: C
   const verdict = renderVerdict(summary, description, ordered, style);
 
   const quotesStderr = checked.crash?.kind === "node-exited";
-  const storedNotes = [...compareWithStored(checked, palette)];
+  const storedNotes = [...compareWithStored(checked, summary, palette)];
   if (checked.failedAnalysis.length > 0) storedNotes.push(escapeControls(render(checked.failedAnalysis)));
   const storedLines = storedNotes.flatMap((note) => wrapText(note, columns - FIELD_LABEL_WIDTH));
 
@@ -184,7 +184,7 @@ function formatValidity(valid: Validity, palette: Palette): string {
   return formatOutcome(toStatus(valid), palette);
 }
 
-function compareWithStored(checked: CheckedRun, palette: Palette): readonly string[] {
+function compareWithStored(checked: CheckedRun, summary: RunSummary, palette: Palette): readonly string[] {
   const { stored, comparison, unfinished } = checked;
   if (stored !== null && checked.config.definition === null) {
     return [
@@ -203,50 +203,50 @@ function compareWithStored(checked: CheckedRun, palette: Palette): readonly stri
   }
   const storedValid = readValidity(stored);
   const verdict = formatValidity(storedValid, palette);
-  const { differences, expected } = comparison;
+  const differences = listDifferences(checked);
   if (differences.length > 0) {
     const count = palette.red(`differs in ${pluralize(differences.length, "field")}`);
     return [`${verdict}: ${count}`, ...differences.map(describeDifference)];
   }
   if (unfinished !== null) return [`${verdict}: no verdict to compare with, because the run did not finish`];
-  const expectedFields = expected.map(({ field }) => field);
-  return [
-    `The run was saved as ${verdict}. Checking it again gives ${describeAgreement(checked, storedValid, expectedFields)}`,
-  ];
+  if (lacksStoredVerdict(checked))
+    return [`${verdict}: no verdict to compare with, so the one above is ours alone`];
+  if (summary.outcome === "failed" && storedValid === checked.valid)
+    return ["Checking the history again gives the same result, so the failure above stands"];
+  return [`The run was saved as ${verdict}. Checking it again gives ${describeAgreement(checked)}`];
 }
 
-/**
- * @param expectedFields - fields that differ for a known reason. A finding earlier in the report gives that
- * reason.
- */
-function describeAgreement(
-  checked: CheckedRun,
-  storedValid: Validity,
-  expectedFields: readonly string[],
-): string {
+/** Whether Maelstrom stored `:unknown` only because its own analysis failed. */
+function lacksStoredVerdict({ stored, failedAnalysis }: CheckedRun): boolean {
+  return stored !== null && readValidity(stored) === "unknown" && failedAnalysis.length > 0;
+}
+
+/** A verdict that Maelstrom never reached cannot differ from ours, but its figures can. */
+function listDifferences(checked: CheckedRun): readonly Difference[] {
+  const differences = checked.comparison?.differences ?? [];
+  return lacksStoredVerdict(checked) ? differences.filter(({ field }) => field !== "valid?") : differences;
+}
+
+function describeAgreement(checked: CheckedRun): string {
+  const qualification = qualifyAgreement(checked);
+  if (qualification !== null) return `the same verdict ${qualification}`;
   // The comparison used the same rules as the stored run (Maelstrom's or ours), but this report may use the
   // other set, so its figures may differ from the stored ones.
-  if (expectedFields.includes("valid?")) return "another verdict, for the reason above";
-  if (storedValid !== checked.valid) return `the same verdict ${nameOtherRules(checked)}`;
   const ours = countLostValues(checked.results);
   const stored = countLostValues(checked.stored ?? {});
   if (ours === stored) return "the same verdict";
   return `the same verdict, but counts ${pluralize(ours, "lost value")} instead of ${stored}`;
 }
 
-function nameOtherRules({ config }: CheckedRun): string {
-  return `${config.maelstromCompat ? "without" : "with"} --maelstrom-compat`;
-}
-
 /**
  * Qualifies an agreement between results whose verdicts differ. The comparison uses the stored run's rules
- * and skips known differences, so it can succeed even then. Returns null for all other runs.
+ * and skips known differences, so it can succeed even then. Returns null if the verdicts are equal.
  */
-function qualifyAgreement(checked: CheckedRun): string | null {
-  const { stored, comparison, valid } = checked;
-  if (stored === null || agreesWithStored(checked) !== true || readValidity(stored) === valid) return null;
-  const isKnownDifference = comparison?.expected.some(({ field }) => field === "valid?");
-  return isKnownDifference ? "except for the verdict" : `only ${nameOtherRules(checked)}`;
+function qualifyAgreement({ stored, comparison, valid, config }: CheckedRun): string | null {
+  if (stored === null || readValidity(stored) === valid) return null;
+  if (comparison?.expected.some(({ field }) => field === "valid?"))
+    return "only on the checks that both make";
+  return `only ${config.maelstromCompat ? "without" : "with"} --maelstrom-compat`;
 }
 
 function describeDifference({ field, ours, stored }: Difference): string {
@@ -267,10 +267,18 @@ function agreesWithStored({ comparison, unfinished }: CheckedRun): boolean | nul
 /** The table's data for one run. A table may have thousands of rows, so a row must not retain its run. */
 export interface CheckRow extends Pick<CheckedRun, "isBareHistory" | "valid"> {
   readonly cells: readonly string[];
-  readonly agrees: boolean | null;
-  /** Set if the results agree, but the row shows two different verdicts. */
-  readonly qualification: string | null;
-  readonly isUnfinished: boolean;
+  readonly agreement: Agreement;
+}
+
+type Agreement =
+  | { readonly kind: "agrees" | "disagrees" | "not compared" }
+  | { readonly kind: "qualified"; readonly qualification: string };
+
+function decideAgreement(checked: CheckedRun): Agreement {
+  if (listDifferences(checked).length > 0) return { kind: "disagrees" };
+  if (agreesWithStored(checked) === null || lacksStoredVerdict(checked)) return { kind: "not compared" };
+  const qualification = qualifyAgreement(checked);
+  return qualification === null ? { kind: "agrees" } : { kind: "qualified", qualification };
 }
 
 export function buildCheckRow(
@@ -279,37 +287,39 @@ export function buildCheckRow(
   colours: boolean,
 ): CheckRow {
   const { palette } = createStyle(colours);
-  const { isBareHistory, valid, unfinished } = checked;
-  const differences = checked.comparison?.differences.slice(0, MAX_DIFFERENCES_PER_ROW) ?? [];
+  const { isBareHistory, valid, config, stored } = checked;
+  const differences = listDifferences(checked).slice(0, MAX_DIFFERENCES_PER_ROW);
+  const agreement = decideAgreement(checked);
+  const repeatsStoredVerdict = config.definition === null && stored !== null;
+  const headline = `${summary.part === null ? "" : `${summary.part}: `}${describeInOneLine(summary)}`;
   const cells = [
     escapeControls(name),
-    checked.config.workload,
-    checked.config.definition === null ? EMPTY_CELL : formatOutcome(summary.outcome, palette),
+    config.workload,
+    repeatsStoredVerdict ? EMPTY_CELL : formatOutcome(summary.outcome, palette),
     formatStoredVerdict(checked, palette),
-    formatAgreement(checked, palette),
-    [escapeControls(describeInOneLine(summary)), ...differences.map(describeDifference)].join("  "),
+    formatAgreement(agreement, palette),
+    [escapeControls(headline), ...differences.map(describeDifference)].join("  "),
   ];
-  return {
-    cells,
-    isBareHistory,
-    valid,
-    agrees: agreesWithStored(checked),
-    qualification: qualifyAgreement(checked),
-    isUnfinished: unfinished !== null,
-  };
+  return { cells, isBareHistory, valid, agreement };
 }
 
-function formatStoredVerdict({ stored, crash }: CheckedRun, palette: Palette): string {
+function formatStoredVerdict({ stored, crash, part }: CheckedRun, palette: Palette): string {
+  if (part?.finding) return formatOutcome("failed", palette);
   if (stored !== null) return formatValidity(readValidity(stored), palette);
   return crash === null ? EMPTY_CELL : palette.red("CRASHED");
 }
 
-function formatAgreement(checked: CheckedRun, palette: Palette): string {
-  const agrees = agreesWithStored(checked);
-  if (agrees === null) return EMPTY_CELL;
-  const qualification = qualifyAgreement(checked);
-  if (agrees) return qualification === null ? "yes" : palette.yellow(qualification);
-  return palette.red("NO");
+function formatAgreement(agreement: Agreement, palette: Palette): string {
+  switch (agreement.kind) {
+    case "agrees":
+      return "yes";
+    case "qualified":
+      return palette.yellow(agreement.qualification);
+    case "disagrees":
+      return palette.red("NO");
+    case "not compared":
+      return EMPTY_CELL;
+  }
 }
 
 export function renderCheckTable(rows: readonly CheckRow[], colours: boolean): string {
@@ -325,18 +335,27 @@ function summarizeRows(rows: readonly CheckRow[]): string {
     const validCount = rows.filter(({ valid }) => valid === true).length;
     return `${validCount} of ${rows.length} histories are valid.`;
   }
-  const compared = rows.filter(({ agrees }) => agrees !== null).length;
-  const agreeing = rows.filter(
-    ({ agrees, qualification }) => agrees === true && qualification === null,
-  ).length;
-  const unfinished = rows.filter(({ isUnfinished }) => isUnfinished).length;
-  const sentences = [`${agreeing} of ${compared} stored verdicts agree with ours.`];
-  for (const [qualification, { length }] of Map.groupBy(rows, (row) => row.qualification)) {
-    if (qualification === null) continue;
-    sentences.push(`${pluralize(length, "run")} ${length === 1 ? "agrees" : "agree"} ${qualification}.`);
-  }
-  if (unfinished > 0) sentences.push(`${pluralize(unfinished, "run")} did not finish.`);
+  const agreements = rows.map(({ agreement }) => agreement);
+  const {
+    agrees = [],
+    disagrees = [],
+    "not compared": skipped = [],
+  } = Object.groupBy(agreements, ({ kind }) => kind);
+  const comparedCount = rows.length - skipped.length;
+  const sentences: string[] = [];
+  if (comparedCount > 0)
+    sentences.push(`${agrees.length} of ${comparedCount} stored verdicts agree with ours.`);
+  const qualified = agreements.filter((agreement) => agreement.kind === "qualified");
+  for (const [qualification, { length }] of Map.groupBy(qualified, (each) => each.qualification))
+    sentences.push(`${countRuns(length, "agrees", "agree")} ${qualification}.`);
+  if (disagrees.length > 0) sentences.push(`${countRuns(disagrees.length, "disagrees", "disagree")}.`);
+  if (skipped.length > 0)
+    sentences.push(`${countRuns(skipped.length, "has", "have")} no verdict to compare.`);
   return sentences.join(" ");
+}
+
+function countRuns(count: number, singularVerb: string, pluralVerb: string): string {
+  return `${pluralize(count, "run")} ${count === 1 ? singularVerb : pluralVerb}`;
 }
 
 /** Returns what `--json` prints for one run. Users depend on these fields. */
