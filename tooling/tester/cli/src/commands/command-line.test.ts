@@ -6,7 +6,7 @@ import type { SweepOptions } from "@gossip-glomers/runner/sweep/sweep";
 import { describe, expect, it } from "vitest";
 import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import { createRecordedOutput } from "../terminal/recorded-output.fixture.ts";
-import { runProgram } from "./command-line.ts";
+import { runCommandLine } from "./command-line.ts";
 
 const files: { readonly [path: string]: string } = {
   "hosts.txt": "alpha\n\n beta \n",
@@ -51,7 +51,7 @@ async function run(line: string | readonly string[], columns?: number) {
     if (text === undefined) throw new InvalidValue("Must be a file that can be read");
     return text;
   };
-  const code = await runProgram(
+  const code = await runCommandLine(
     argv,
     { version: "1.2.3", output, directory: "/no-such-folder", entryPoint: "", env: {}, readFile },
     ({ options }, name) => {

@@ -47,7 +47,7 @@ type Dispatch = (
  * @param onRejected - receives the reason for exit code 254
  * @returns the command's exit code, or 254 after printing why the command line is invalid
  */
-export async function runProgram(
+export async function runCommandLine(
   args: readonly string[],
   context: ProgramContext,
   invoke: (invocation: Invocation, name: string) => ExitCode | Promise<ExitCode>,

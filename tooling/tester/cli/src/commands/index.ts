@@ -23,7 +23,7 @@ interface CommandGroup extends NamedEntry {
   readonly commands: readonly CommandEntry[];
 }
 
-type LazyCommandName = Exclude<keyof typeof import("./lazy-bundle.ts"), "writePage" | "serveRounds">;
+type LazyCommandName = Exclude<keyof typeof import("./lazy-bundle.ts"), "writePage" | "serveWatchRounds">;
 
 function entry(name: string, summary: string, exportName: LazyCommandName): SingleCommand {
   return { name, summary, load: async () => (await import("./lazy-bundle.ts"))[exportName] };

@@ -4,7 +4,7 @@
  */
 
 export { writePage } from "@gossip-glomers/runner/store/write-page";
-export { serveRounds } from "../watch/serve-rounds.ts";
+export { serveWatchRounds } from "../watch/serve-rounds.ts";
 export { challenges } from "./challenges.ts";
 export { clean } from "./clean.ts";
 export { debug } from "./debug.ts";

@@ -1,12 +1,12 @@
 /** Runs a command line, and writes machine-readable results if the command supports them. */
 
 import { splitAtTerminator } from "@gossip-glomers/runner/split-arguments";
-import { NO_RESULT_YET, readResultRequest, readRowsFile } from "../result/options.ts";
+import { findRowsFilePath, NO_RESULT_YET, readResultRequest } from "../result/options.ts";
 import type { ResultReporter } from "../result/reporter.ts";
-import { writeSetupRow } from "../result/rows-file.ts";
+import { writeNotRunRow } from "../result/rows-file.ts";
 import type { Context, Output } from "../terminal/context.ts";
 import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
-import { runProgram } from "./command-line.ts";
+import { runCommandLine } from "./command-line.ts";
 
 /**
  * @param onStart - receives the reporter, so that the caller can finish the report if the process must exit
@@ -27,7 +27,7 @@ export async function runAndReport(
   const output = request.isJson ? withoutStdout(processContext.output) : processContext.output;
   const context = { ...processContext, argv: request.argv, output, results };
   try {
-    const code = await runProgram(
+    const code = await runCommandLine(
       args,
       context,
       (invocation) => {
@@ -47,12 +47,12 @@ export async function runAndReport(
 
 /** Runs a command that writes its own results, if any. Its file must still say why the command had none. */
 async function runWithoutReporter(args: readonly string[], context: Context): Promise<ExitCode> {
-  const file = readRowsFile(context.argv);
+  const file = findRowsFilePath(context.argv);
   function recordReason(reason: string): void {
-    if (file !== null) writeSetupRow(file, reason, context.directory);
+    if (file !== null) writeNotRunRow(file, reason, context.directory);
   }
   try {
-    return await runProgram(
+    return await runCommandLine(
       args,
       context,
       (invocation) => {
@@ -71,7 +71,7 @@ async function runWithoutReporter(args: readonly string[], context: Context): Pr
 export function runNestedCommand(args: readonly string[], context: Context): Promise<ExitCode> {
   const [argv, programArgs] = splitAtTerminator(args);
   const commandContext = { ...context, argv, programArgs };
-  return runProgram(args, commandContext, (invocation) => invocation.run(commandContext));
+  return runCommandLine(args, commandContext, (invocation) => invocation.run(commandContext));
 }
 
 function withoutStdout({ columns, printError, printWorkflowCommand }: Output): Output {

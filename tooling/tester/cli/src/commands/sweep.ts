@@ -22,7 +22,7 @@ import { sweepAndReport } from "../print/sweep-and-report.ts";
 import { announceProgram } from "../program/describe-program.ts";
 import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
 import { withProjectWorkload } from "../program/project-defaults.ts";
-import { resolveWithProgress } from "../program/show-build.ts";
+import { buildWithProgress } from "../program/show-build.ts";
 import { resultOptions } from "../result/options.ts";
 import { defineCommand } from "../terminal/command.ts";
 import { listForwardedOptions, readForwardedArguments } from "../terminal/forwarded-options.ts";
@@ -192,7 +192,7 @@ Exit codes:
   },
   async run({ program, ...options }, context) {
     announceProgram(program, context);
-    const { subject, load } = await resolveWithProgress(program, null, context);
+    const { subject, load } = await buildWithProgress(program, null, context);
     return sweepAndReport({ ...options, subject }, load, nameProgram(program, context));
   },
 });

@@ -41,8 +41,8 @@ import { searchProgress } from "../print/search-progress.ts";
 import { announceProgram, toResultProgram } from "../program/describe-program.ts";
 import { nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
 import { withProjectWorkload } from "../program/project-defaults.ts";
-import { resolveWithProgress } from "../program/show-build.ts";
-import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
+import { buildWithProgress } from "../program/show-build.ts";
+import { offerVirtualTime, VIRTUAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
 import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/wrong-guess.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
 import { defineCommand } from "../terminal/command.ts";
@@ -144,7 +144,8 @@ async function testSeeds(
       [error.message, ...advise(needsRealTime(error) ? "needs real time" : null)].join("\n"),
     );
   }
-  const resolving = resolveWithProgress(program, null, context);
+  // `test` records no passes, so it names no store for them.
+  const resolving = buildWithProgress(program, null, context);
   // Do not suggest another program if the build fails, because that is an error in the user's code.
   const hasBuild = toProcess(program.subject, directory).build !== undefined;
   const built = await (hasBuild ? resolving : resolving.catch(addAdvice));
@@ -226,6 +227,6 @@ async function chooseTimeNote(
   isBrief: boolean,
   context: Context,
 ): Promise<string | null> {
-  if (subject.kind === "module") return isBrief ? null : REAL_TIME_NOTE;
+  if (subject.kind === "module") return isBrief ? null : VIRTUAL_TIME_NOTE;
   return exitCodeForOutcome(outcome) === exitCode.valid ? null : offerVirtualTime(options.subject, context);
 }

@@ -12,10 +12,10 @@ import {
 } from "@gossip-glomers/report/terminal";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { findLogs } from "@gossip-glomers/runner/run/find-logs";
-import { warnOfRealModules } from "@gossip-glomers/runner/run/real-modules";
+import { describeRealModulesCaveat } from "@gossip-glomers/runner/run/real-modules";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
-import { readCodeFile } from "@gossip-glomers/runner/store/code-file";
+import { readRecordedCode } from "@gossip-glomers/runner/store/code-file";
 import { writePage } from "@gossip-glomers/runner/store/write-page";
 import { getCommandColumns } from "../terminal/command-layout.ts";
 import type { Context } from "../terminal/context.ts";
@@ -35,10 +35,10 @@ export function printRun(
 ): void {
   const { outcome, again, machineLoad } = run;
   const store = displayPath(folder, directory);
-  const code = readCodeFile(folder);
+  const code = readRecordedCode(folder);
   const { colours, columns, rows } = output;
   const commandColumns = getCommandColumns(output);
-  const caveat = warnOfRealModules(run);
+  const caveat = describeRealModulesCaveat(run);
   if (caveat !== null) output.print(`${wrapText(caveat, columns).join("\n")}\n`);
   if (outcome.kind === "crashed") {
     const crash = renderCrash(outcome, { machineLoad, code, columns, isBrief });

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import type { Program } from "@gossip-glomers/programs/program";
 import { failureCause, nameFailure } from "@gossip-glomers/runner/run/cause";
-import { isExcused, warnOfRealModules } from "@gossip-glomers/runner/run/real-modules";
+import { describeRealModulesCaveat, isExcused } from "@gossip-glomers/runner/run/real-modules";
 import type { StoredRun } from "@gossip-glomers/runner/run/run-and-store";
 import { chooseBudget } from "@gossip-glomers/runner/shrink/budget";
 import { getRun } from "@gossip-glomers/runner/shrink/extract-script";
@@ -51,7 +51,7 @@ export async function sweepAndReport(
     const cause = failureCause(run.outcome, false);
     const name = cause === null ? null : nameFailure(cause, run.outcome);
     if (!examplesByCause.has(name)) examplesByCause.set(name, run);
-    const caveat = warnOfRealModules(run);
+    const caveat = describeRealModulesCaveat(run);
     if (caveat !== null) output.print(caveat);
     output.print(failureText({ ...run, store: displayPath(run.folder, directory) }, output.colours));
   };

@@ -15,4 +15,4 @@ export type ChildMessage<Note, Result> =
  * Makes `glomers` act as the child process for watch mode. This flag must be the first argument, followed by
  * the command to rerun.
  */
-export const RUNNER_FLAG = "--run-for-watch";
+export const WATCH_CHILD_FLAG = "--run-for-watch";

@@ -43,7 +43,7 @@ export async function showBuild<Result>(
 }
 
 /** Runs `resolveProgram`, and shows the progress of its builds. */
-export function resolveWithProgress(
+export function buildWithProgress(
   chosen: ChosenProgram,
   store: string | null,
   context: Context,

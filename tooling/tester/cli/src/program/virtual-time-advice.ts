@@ -8,7 +8,7 @@ import { LANGUAGES } from "@gossip-glomers/programs/detect-language";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
 import type { Context } from "../terminal/context.ts";
 
-export const REAL_TIME_NOTE =
+export const VIRTUAL_TIME_NOTE =
   "The test ran in virtual time, where code runs instantly, so latencies may be higher in real time (--bin).";
 
 /**

@@ -50,8 +50,8 @@ export function readResultRequest(argv: readonly string[]): ResultRequest | null
   };
 }
 
-/** Reads the file of `maelstrom challenges --json`, without validating the other options. */
-export function readRowsFile(argv: readonly string[]): string | null {
+/** Returns the path given to `maelstrom challenges --json`, without validating the other options. */
+export function findRowsFilePath(argv: readonly string[]): string | null {
   const [command, subcommand] = argv.filter((argument) => !argument.startsWith("-"));
   const runsParts = command === "maelstrom" && subcommand === "challenges" && !argv.includes("--list");
   return runsParts ? findValue(argv, "--json") : null;

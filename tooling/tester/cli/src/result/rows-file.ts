@@ -3,7 +3,7 @@ import { OptionError } from "@gossip-glomers/engine/data";
 import { prepareOutputFile, writeOutputFile } from "@gossip-glomers/runner/store/output-files";
 
 /** Replaces the file's rows with a single row named `setup`, which gives the reason. */
-export function writeSetupRow(path: string, reason: string, directory: string): void {
+export function writeNotRunRow(path: string, reason: string, directory: string): void {
   // Scripts may read these fields from every row.
   const row = { id: "setup", challenge: "setup", what: "", arguments: "", outcome: "not run", reason };
   const result = { rows: [row], summary: reason, programs: {} };

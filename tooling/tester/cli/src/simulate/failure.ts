@@ -21,7 +21,7 @@ import { failureCause } from "@gossip-glomers/runner/run/cause";
 import { isExcused } from "@gossip-glomers/runner/run/real-modules";
 import { storeRun } from "@gossip-glomers/runner/run/run-and-store";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
-import { readCodeFile } from "@gossip-glomers/runner/store/code-file";
+import { readRecordedCode } from "@gossip-glomers/runner/store/code-file";
 import { type RunCode, runOfEvents } from "@gossip-glomers/trace";
 import manifest from "../../package.json" with { type: "json" };
 import { detectCliName } from "../terminal/detect-cli-name.ts";
@@ -37,7 +37,7 @@ interface Notes {
 }
 
 export function createSimulationError(result: CompletedRun, folder: string | null, notes: Notes): Error {
-  const code = folder !== null && result.subject.kind === "module" ? readCodeFile(folder) : null;
+  const code = folder !== null && result.subject.kind === "module" ? readRecordedCode(folder) : null;
   const [headline, ...evidence] = renderFailure(result, code);
   const paragraphs = [headline, notes.lead, ...evidence, notes.closing, describeSeed(result, folder)];
   const text = paragraphs.filter((paragraph) => paragraph !== undefined && paragraph !== "").join("\n\n");

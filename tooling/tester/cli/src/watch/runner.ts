@@ -7,7 +7,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { requestTask } from "../process/parent-side.ts";
-import { RUNNER_FLAG } from "../process/protocol.ts";
+import { WATCH_CHILD_FLAG } from "../process/protocol.ts";
 import type { Context } from "../terminal/context.ts";
 import { exitCode } from "../terminal/exit-code.ts";
 import { forwardInterruption } from "../terminal/interruption.ts";
@@ -79,7 +79,7 @@ export class Runner {
 
   #start(): ChildProcess {
     const { entryPoint, args, directory } = this.#options;
-    const child = fork(entryPoint, [RUNNER_FLAG, ...args], { execArgv: [], cwd: directory });
+    const child = fork(entryPoint, [WATCH_CHILD_FLAG, ...args], { execArgv: [], cwd: directory });
     this.#expect(child, ["message", "exit"]);
     return child;
   }

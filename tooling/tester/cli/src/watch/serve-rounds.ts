@@ -29,7 +29,7 @@ export interface RoundEnd {
 }
 
 /** Resolves when the parent process disconnects, or when a signal arrives between rounds. */
-export async function serveRounds(
+export async function serveWatchRounds(
   context: Context,
   runCommand: (context: Context) => Promise<ExitCode>,
 ): Promise<ExitCode> {

@@ -4,7 +4,7 @@ import { workloadNames } from "@gossip-glomers/engine";
 import { languageNames } from "@gossip-glomers/programs/templates";
 import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { runProgram } from "../../src/commands/command-line.ts";
+import { runCommandLine } from "../../src/commands/command-line.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import { createRecordedOutput } from "../../src/terminal/recorded-output.fixture.ts";
 import { environment, glomers } from "../utils/glomers.ts";
@@ -22,7 +22,7 @@ async function readOptions(directory: string, line: string): Promise<unknown> {
   const output = createRecordedOutput();
   const context = { version: "", output, directory, entryPoint: "", env: environment, readFile: () => "" };
   let options: unknown;
-  await runProgram(line.split(" "), context, (invocation) => {
+  await runCommandLine(line.split(" "), context, (invocation) => {
     options = invocation.options;
     return exitCode.valid;
   });

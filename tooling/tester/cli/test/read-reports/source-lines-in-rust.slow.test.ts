@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { readCodeFile } from "@gossip-glomers/runner/store/code-file";
+import { readRecordedCode } from "@gossip-glomers/runner/store/code-file";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { hasPlace, type SourceLocation } from "@gossip-glomers/trace";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -66,7 +66,7 @@ describe.runIf(isSupported)("a report on Rust", () => {
     await run("writer", FEW_REQUESTS);
     expect(listSenders(folder.path)).toEqual([`init_ok ${locate("greets", SOURCES)}`, "generate_ok none"]);
     const lines =
-      readCodeFile(join(folder.path, "store/latest"))?.executions.flatMap(({ lines }) => lines) ?? [];
+      readRecordedCode(join(folder.path, "store/latest"))?.executions.flatMap(({ lines }) => lines) ?? [];
     const senders = lines.filter(({ messages }) => messages.length > 0);
     expect(new Set(senders.map(hasPlace))).toEqual(new Set([true]));
   });
@@ -76,7 +76,7 @@ describe.runIf(isSupported)("a report on Rust", () => {
     const labels = ["decides", "first-only", "reuses"];
     const toLabels = ({ file, line }: SourceLocation): string[] =>
       labels.filter((label) => locate(label, SOURCES) === `${file}:${line}`);
-    const executions = readCodeFile(join(folder.path, "store/latest"))?.executions ?? [];
+    const executions = readRecordedCode(join(folder.path, "store/latest"))?.executions ?? [];
     // Skip the start of the node, and `init`, which is message 0.
     const requests = executions.filter(({ message }) => message !== null && message > 0);
     const [first, ...later] = requests.map(({ lines }) => lines.flatMap(toLabels).join(" "));

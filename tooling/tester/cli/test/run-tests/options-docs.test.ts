@@ -3,13 +3,13 @@
  * the page with `npx vitest run test/run-tests/options-docs.test.ts -u`.
  */
 import { expect, it } from "vitest";
-import { runProgram } from "../../src/commands/command-line.ts";
+import { runCommandLine } from "../../src/commands/command-line.ts";
 import { createRecordedOutput } from "../../src/terminal/recorded-output.fixture.ts";
 
 async function readHelp(command: string): Promise<readonly string[]> {
   const output = { ...createRecordedOutput(), columns: 10_000 };
   const words = command.split(" ").filter((word) => word !== "");
-  await runProgram(
+  await runCommandLine(
     [...words, "--help"],
     { version: "", output, directory: "/", entryPoint: "", env: {}, readFile: () => "" },
     () => 0,

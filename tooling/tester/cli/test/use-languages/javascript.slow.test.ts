@@ -6,7 +6,7 @@ import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTrace } from "@gossip-glomers/trace";
 import { describe, expect, it } from "vitest";
 import { stopText } from "../../src/print/sweep-text.ts";
-import { REAL_TIME_NOTE } from "../../src/program/virtual-time-advice.ts";
+import { VIRTUAL_TIME_NOTE } from "../../src/program/virtual-time-advice.ts";
 import { ProgramRunner } from "../../src/serve/program-runner.ts";
 import { createTestDirectory, glomers, type TempDirectory } from "../utils/glomers.ts";
 import { echoNode, REPLY, SHORT_ECHO, writeFiles } from "../utils/javascript-programs.ts";
@@ -560,7 +560,7 @@ describe("commands", () => {
     symlinkSync(join(import.meta.dirname, "../../node_modules"), join(path, "node_modules"));
     const bin = join(path, "bin.ts");
     const { code, out, events } = await runEcho(createTestDirectory(), bin);
-    expect([code, out]).toEqual([0, expect.stringMatching(toPattern(REAL_TIME_NOTE))]);
+    expect([code, out]).toEqual([0, expect.stringMatching(toPattern(VIRTUAL_TIME_NOTE))]);
     expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({
       source: { file: expect.stringMatching(/^\.\.\/[^/]+\/server\.ts$/) },
     });

@@ -4,7 +4,7 @@
  *
  * 1. Real I/O: did a node wait for something outside the simulation? This comes first, because it can withdraw
  *    the verdict.
- * 2. Source lines: which line sent each message? In JavaScript and Rust, finding out is too slow for the first
+ * 2. Source lines: which line sent each message? For some programs, finding out is too slow for the first
  *    run. This may replace the findings, so it precedes the experiments.
  * 3. Experiments: does the failure need the faults, or preemption? The answers amend the first finding. The
  *    findings are now final, so we store the run before the remaining reruns.
@@ -20,7 +20,7 @@ import { join } from "node:path";
 import type { ShrunkRun } from "@gossip-glomers/report/terminal";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { readCodeFile } from "../store/code-file.ts";
+import { readRecordedCode } from "../store/code-file.ts";
 import { SHRUNK_FOLDER } from "../store/shrunk-run.ts";
 import { withExperiments } from "./experiments.ts";
 import { excuseRealIo } from "./real-io.ts";
@@ -115,5 +115,5 @@ async function addSmallRun(
   }
   const { run, folder } = await explainFailure(small, { signal, isVerdictFinal: true, store });
   if (folder === null || run.outcome.kind !== "judged") return null;
-  return { judged: run.outcome.judged, code: readCodeFile(folder) };
+  return { judged: run.outcome.judged, code: readRecordedCode(folder) };
 }

@@ -36,6 +36,7 @@ export async function runAndExplain(
   try {
     return await explainFailure(unsaved.run, { signal: controls.signal, onVerdict, store, smallRun });
   } finally {
+    // Finish the stored run even if explaining throws.
     unsaved.close();
   }
 }

@@ -10,9 +10,9 @@ import {
   type ShrunkRun,
   type TestResult,
 } from "@gossip-glomers/report/terminal";
-import { REAL_MODULES_KIND, warnOfRealModules } from "../run/real-modules.ts";
+import { describeRealModulesCaveat, REAL_MODULES_KIND } from "../run/real-modules.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { readCodeFile } from "../store/code-file.ts";
+import { readRecordedCode } from "../store/code-file.ts";
 import { PAGE_FILE } from "../store/page-file.ts";
 import { createLocationResolver } from "./locate.ts";
 import { type Result, toTestResult } from "./result.ts";
@@ -29,10 +29,10 @@ export function describeRun(
 ): Result {
   const { options, outcome, again } = run;
   const hasPage = folder !== null && existsSync(join(folder, PAGE_FILE));
-  const code = folder === null ? null : readCodeFile(folder);
+  const code = folder === null ? null : readRecordedCode(folder);
   const resolve = createLocationResolver(options.subject.file, directory);
   const findings = [...listRunFindings(outcome, resolve, code, shrunk)];
-  const caveat = warnOfRealModules(run);
+  const caveat = describeRealModulesCaveat(run);
   if (caveat !== null) findings.push({ ...describeMessage(REAL_MODULES_KIND, caveat), severity: "warning" });
   return {
     status: getStatus(outcome),

@@ -1,4 +1,4 @@
-/** The result of a run, from which a command derives its exit code, its JSON and its JUnit report. */
+/** The result of a run, from which a command derives its JSON and its JUnit report. */
 
 import type { Metrics } from "@gossip-glomers/challenges";
 import { hasFailed, type Status } from "@gossip-glomers/engine/data";

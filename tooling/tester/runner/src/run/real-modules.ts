@@ -9,7 +9,7 @@ export const REAL_TIME_ADVICE = "To test in real time, run glomers test with --b
 export const REAL_MODULES_KIND = "real-modules";
 
 /** Returns a caveat if the real modules may have caused the run's failure. */
-export function warnOfRealModules({ subject, outcome }: CompletedRun): string | null {
+export function describeRealModulesCaveat({ subject, outcome }: CompletedRun): string | null {
   if (subject.kind !== "module" || subject.realTimeNeed === undefined) return null;
   if (!hasFailed(getStatus(outcome))) return null;
   const reason = escapeControls(subject.realTimeNeed.reason);

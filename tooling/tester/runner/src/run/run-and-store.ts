@@ -12,7 +12,7 @@ import type { SavedFile, TraceEvent } from "@gossip-glomers/trace";
 import { createRunStore, type RunStore } from "@gossip-glomers/trace/store";
 import { toCaveatFile } from "../store/caveat-file.ts";
 import { prepareStore } from "../store/prepare-store.ts";
-import { warnOfRealModules } from "./real-modules.ts";
+import { describeRealModulesCaveat } from "./real-modules.ts";
 import { type CompletedRun, type RunControls, runForVerdict } from "./run-test.ts";
 import { type Test, type TestCase, withSubjectDefaults } from "./test.ts";
 
@@ -142,7 +142,7 @@ function listFiles(run: CompletedRun): readonly SavedFile[] {
   const files = [...run.files];
   if (options.workloadFile !== null && outcome.kind !== "crashed")
     files.push(toFindingsFile(outcome.judged.findings));
-  const caveat = warnOfRealModules(run);
+  const caveat = describeRealModulesCaveat(run);
   if (caveat !== null) files.push(toCaveatFile(caveat));
   return files;
 }

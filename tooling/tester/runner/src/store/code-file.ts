@@ -16,7 +16,7 @@ export function writeCodeFile(folder: string, code: RunCode): void {
 }
 
 /** Returns null if the file is missing or malformed. */
-export function readCodeFile(folder: string): RunCode | null {
+export function readRecordedCode(folder: string): RunCode | null {
   try {
     return parseRunCode(readFileSync(join(folder, CODE_FILE), "utf8"));
   } catch {

@@ -13,7 +13,7 @@ import { startWithThisCopy } from "../cli-name.ts";
 import { debugCommandFor } from "./blame.ts";
 import { toBrowserUrl } from "./browser-url.ts";
 import { readCaveatFile } from "./caveat-file.ts";
-import { readCodeFile } from "./code-file.ts";
+import { readRecordedCode } from "./code-file.ts";
 import { PAGE_FILE } from "./page-file.ts";
 import { readShrunkRun, SHRUNK_FOLDER } from "./shrunk-run.ts";
 
@@ -23,7 +23,7 @@ const MAX_TRACE_BYTES = 150_000_000;
 /** @param runPath - the run's folder, or a history file */
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
-  const code = readCodeFile(runPath);
+  const code = readRecordedCode(runPath);
   const caveat = readCaveatFile(runPath);
   const shrunk = readShrunkRun(runPath);
   const shrunkFolder = join(runPath, SHRUNK_FOLDER);
@@ -35,7 +35,7 @@ export function renderRunPage(runPath: string, judged: JudgedRun): string {
     ...(code !== null && { code }),
     ...(caveat !== null && { caveat }),
     ...(shrunk !== null && {
-      shrunk: buildShrunkPage(withCurrentCommand(shrunkFolder, shrunk), readCodeFile(shrunkFolder)),
+      shrunk: buildShrunkPage(withCurrentCommand(shrunkFolder, shrunk), readRecordedCode(shrunkFolder)),
     }),
   };
   return renderPage(data, loadGzippedTrace(runPath, judged));

@@ -5,7 +5,7 @@ import { buildRepeatCommand } from "@gossip-glomers/engine";
 import { describeDate, renderCommand, wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { buildCheckCommand } from "../../print/print-run.ts";
-import { REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
+import { VIRTUAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
 import {
   getCommandColumns,
   labelCommand,
@@ -39,7 +39,7 @@ export function renderPass(
     const { isCloseToLimit, command } = realTime;
     const assurance = isCloseToLimit ? "" : "This pass counts. ";
     const offer = command === null ? "" : " To measure them in real time:";
-    lines.push(...wrapText(`${assurance}${REAL_TIME_NOTE}${offer}`, output.columns));
+    lines.push(...wrapText(`${assurance}${VIRTUAL_TIME_NOTE}${offer}`, output.columns));
     if (command !== null) lines.push(renderCommand("", command, getCommandColumns(output), COMMAND_INDENT));
   }
   for (const { purpose, command } of sweeps) lines.push(layOutOffer(`${purpose}:`, command, output));

@@ -4,7 +4,7 @@
  */
 import { needsRealTime } from "@gossip-glomers/engine";
 import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
-import { resolveWithProgress, showBuild } from "../../program/show-build.ts";
+import { buildWithProgress, showBuild } from "../../program/show-build.ts";
 import type { Context } from "../../terminal/context.ts";
 import type { Assignment } from "../assign/assign-programs.ts";
 import { rememberIfNamed } from "../assign/remember-program.ts";
@@ -26,7 +26,7 @@ export async function prepareProgram(
   context: Context,
 ): Promise<BuiltProgram> {
   context.output.status(LOADING_NOTICE);
-  const program = await resolveWithProgress(chosen, store, context);
+  const program = await buildWithProgress(chosen, store, context);
   // Show the notice again, because a build may have replaced it.
   context.output.status(LOADING_NOTICE);
   const { origin, language, inputs } = program;

@@ -43,10 +43,10 @@ import {
   wrapText,
 } from "@gossip-glomers/report/terminal";
 import type { Presentation } from "@gossip-glomers/runner/parts/task";
-import { warnOfRealModules } from "@gossip-glomers/runner/run/real-modules";
+import { describeRealModulesCaveat } from "@gossip-glomers/runner/run/real-modules";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
-import { readCodeFile } from "@gossip-glomers/runner/store/code-file";
+import { readRecordedCode } from "@gossip-glomers/runner/store/code-file";
 import { writePage } from "@gossip-glomers/runner/store/write-page";
 import { buildCheckCommand } from "../../print/print-run.ts";
 import { getCommandColumns } from "../../terminal/command-layout.ts";
@@ -83,11 +83,11 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
   const basis = `${situation} ${quoteCondition(condition)}`.trim();
   // Omit the preface when testing the user's own program. That report prints the same text in its conclusion.
   const preface = isOwnProgram || basis === "" ? [] : [wrap(basis, presentation)];
-  const caveat = warnOfRealModules(run);
+  const caveat = describeRealModulesCaveat(run);
   if (caveat !== null) preface.push(wrap(caveat, presentation));
 
   if (outcome.kind === "crashed") {
-    const code = readCodeFile(folder);
+    const code = readRecordedCode(folder);
     const paragraphs = [
       ...preface,
       renderCrash(outcome, { machineLoad, code, columns, isBrief: !isVerbose }),
@@ -205,7 +205,7 @@ function renderBriefly(
   const busyNote = failure.verdict.violation === null ? renderBusyNote(judged, style) : [];
   const lead = [...busyNote, headline, ...listFiguresBesideRace(failure, presentation)].join("\n");
   // Code is recorded only for a requirement violation or the first finding.
-  const code = isFirst || (finding !== null && hasExecution(finding)) ? readCodeFile(folder) : null;
+  const code = isFirst || (finding !== null && hasExecution(finding)) ? readRecordedCode(folder) : null;
   const screen = finding === null ? lead : renderScreen(judged, { lead, finding, code, shrunk }, style);
   const reminder = finding === null ? [] : renderScreenReminder(judged, { finding, code, shrunk }, style);
   if (presentation.isOwnProgram) return { text: screen, reminder };
@@ -223,7 +223,7 @@ function renderInFull(judged: RunResult, failure: StoredFailure, presentation: P
   const { headline, because } = finding?.story ?? failure.lead;
   const style = createStyle(presentation.colours, presentation.columns);
   const isOwnFinding = finding !== null && judged.findings.includes(finding);
-  const code = readCodeFile(folder);
+  const code = readRecordedCode(folder);
   // Show a violation's code with the violation, not with the run's first warning.
   const violationCode = finding !== null && hasExecution(finding) ? code : null;
   const details = renderRunDetails(judged, {

@@ -95,6 +95,7 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
     unfired: [...unfiredLines, ...unfiredKinds, ...(missesPowerLoss ? ["power-loss"] : [])],
   });
   const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
+  // No finding is computed until one is read.
   const explained = diagnose(withReplies(run, workload), verdict, {
     ...options,
     isUnknownToMaelstrom,
