@@ -28,36 +28,35 @@ export function getRequiredOptions(part: Part): TestOptions {
 }
 
 /**
- * Returns a sweep that varies the timing of a test, and lets requests overlap on each node. It adds no faults to
- * the test's own. For a cluster, a second sweep adds the faults that such a node need not survive.
+ * Returns a sweep that varies only the timing of a test, so that it passes any node that is correct for that
+ * test. For a cluster, a second sweep adds the clients and faults that such a node need not survive.
  */
 export function listSweepOffers(test: TestOptions, program: Program, cliName: string): readonly SweepOffer[] {
-  function buildCommand(options: readonly string[]): string {
+  function buildCommand(clientCount: number, options: readonly string[]): string {
     const { file, args, env = {} } = program;
     const words = ["sweep", "-w", test.workload, ...toSubjectArguments({ kind: "module", file, env })];
-    words.push(...listClusterArguments(test), ...options);
+    words.push(...listClusterArguments(test, clientCount), ...options);
     if (args.length > 0) words.push("--", ...args);
     return [cliName, ...words.map(shellQuote)].join(" ");
   }
   const offers = [
     {
-      purpose: "Search for races and deadlocks, with many seeds and concurrent requests",
-      command: buildCommand(listConditionArguments(test)),
+      purpose: "Search for races and deadlocks, with many seeds",
+      command: buildCommand(test.concurrency, listConditionArguments(test)),
     },
   ];
   if (test.nodes.length > 1) {
     offers.push({
-      purpose: "Add harsher faults, such as duplicated messages, which a correct solution may not survive",
-      command: buildCommand([]),
+      purpose: "Add harsher faults and concurrent requests, which a correct solution may not survive",
+      command: buildCommand(Math.max(test.concurrency, MIN_CLIENTS_PER_NODE * test.nodes.length), []),
     });
   }
   return offers;
 }
 
 /** Keeps the test's nodes and consistency models, on which a correct node may rely. */
-function listClusterArguments(test: TestOptions): readonly string[] {
-  const { workload, nodes, concurrency, consistencyModels } = test;
-  const clientCount = Math.max(concurrency, MIN_CLIENTS_PER_NODE * nodes.length);
+function listClusterArguments(test: TestOptions, clientCount: number): readonly string[] {
+  const { workload, nodes, consistencyModels } = test;
   const args = ["--node-counts", String(nodes.length), "--concurrency", String(clientCount)];
   if (workload.startsWith("txn-")) args.push("--consistency-models", consistencyModels.join(","));
   return args;

@@ -43,8 +43,10 @@ it("only the second, harsher sweep fails a node that does not tolerate duplicate
   expect((await run(harsher, options, "kafka")).code).toBe(1);
 });
 
-it("the sweep gives each node two clients, so that its handlers can race", () => {
-  expect(listSweeps("4")[0]).toContain("--node-counts 3 --concurrency 6 ");
+it("only the harsher sweep adds clients, because a correct node may rely on having one", () => {
+  const [first, harsher] = listSweeps("4");
+  expect(first).toContain("--node-counts 3 --concurrency 3 ");
+  expect(harsher).toContain("--node-counts 3 --concurrency 6");
 });
 
 it("the sweep has partitions only after a part that requires them", () => {

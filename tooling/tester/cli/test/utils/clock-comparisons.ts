@@ -75,6 +75,7 @@ export const FIXTURE_CASES: readonly FixtureCase[] = [
 
   ["nodes-with-mistakes.mjs", inSequence("g-counter")],
   ["own-writes-first.mjs", inSequence("txn-rw-register")],
+  ["minimal-solutions.mjs kafka", inSequence("kafka")],
 
   ...listCases("misbehave.mjs", "never", inSequence("echo")),
   ...listCases("misbehave.mjs", "exit exit-quietly", inSequence("echo"), exitCode.crashed),

@@ -8,7 +8,7 @@ test("a regression test promises only to repeat the failure", () => {
 });
 
 test("a regression test that needs preemption recommends a sweep", () => {
-  expect(describeRegressionTest("bug.mjs", true)).toContain("Confirm a fix with a sweep");
+  expect(describeRegressionTest("bug.mjs", true)).toContain("So confirm a fix with a sweep");
   const source = regressionTestSource("glomers test", "title", "..", 1, true);
   expect(source).toContain("Confirm a fix with a sweep");
 });
