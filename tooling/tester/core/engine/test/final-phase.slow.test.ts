@@ -1175,6 +1175,31 @@ describe("a type of request that fails throughout the main phase", () => {
   });
 });
 
+describe("a counter whose only add fails before the final phase", () => {
+  const ADD = "1s n0 add 7";
+
+  function failAdds(fail: () => unknown): Server {
+    return wrap(unreplicatedNodes["g-counter"], ({ runtime }, type, next) =>
+      type === "add" && runtime.now() < 1500 ? fail() : next(),
+    );
+  }
+  const refusing = failAdds(() => Promise.reject(new RpcError(UNAVAILABLE, "no store")));
+
+  test.each([
+    ["an error", refusing],
+    ["a timeout", failAdds(() => new Promise(() => {}))],
+  ])("passes if a scripted fault can explain %s", async (_, server) => {
+    const result = await run("-w g-counter --node-count 1", server, ADD, "0.5-0.6s pause n0");
+    expect(result.valid).toBe(true);
+  });
+
+  test("is unknown without a fault, and a finding says why", async () => {
+    const { valid, findings } = await run("-w g-counter --node-count 1", refusing, ADD);
+    expect(valid).toBe("unknown");
+    expect(findings.map(({ kind }) => kind)).toContain("never-ok");
+  });
+});
+
 test("a node without a client of its own is tested too", async () => {
   const server = refuseWhen(createGossiper(100), ({ id }) => id === "n2");
   expectError(await run("-w broadcast --node-count 3 --concurrency 1", server), "no-final-answer", "n2");

@@ -212,10 +212,9 @@ function dropSymptoms(ordered: readonly Finding[]): readonly Finding[] {
     const replacement = causes.find((cause) => replaces(cause, effect));
     const lead = replacement ?? causes[0];
     if (lead !== undefined && errors.has(effect)) errors.add(lead);
-    // Keep a "nothing was checked" finding unless its replacement is an error. A mere warning would not
-    // explain why the run has no verdict.
-    if (replacement !== undefined && (errors.has(replacement) || !isNothingChecked(effect)))
-      kept.delete(effect);
+    // A mere warning would not explain why the run has no verdict, so only an error replaces such a reason.
+    const mayExplainUnknown = isNothingChecked(effect) || getTraits(effect).explainsUnknown;
+    if (replacement !== undefined && (errors.has(replacement) || !mayExplainUnknown)) kept.delete(effect);
   }
   // Copy only the findings that change, because a spread evaluates their lazy cases.
   return [...kept].map((finding) =>

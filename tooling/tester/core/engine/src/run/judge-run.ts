@@ -138,7 +138,7 @@ function runCheckers(
   const isScripted = checks.hasScriptedOperations === true;
   const hasScriptedFaults = isScripted && hasFaults(run);
   const isExcused = (completion: Operation): boolean =>
-    isScripted && isExcusedInScript(completion, hasScriptedFaults);
+    isScripted && isExcusedInScript(run, completion, hasScriptedFaults);
   const finalPhaseRules = {
     ...workload.finalPhase,
     patience: computePatience(checks.recoverySeconds ?? 0),

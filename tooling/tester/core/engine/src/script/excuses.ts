@@ -3,15 +3,36 @@
  * only read to a partitioned node. We must not report "no read ever succeeded" for that run, because a shrunk
  * script has to pass once the bug is fixed.
  */
-import { isVector, Keyword, type Operation, STATE_ERROR_NAMES } from "@gossip-glomers/trace";
+import { isTimeout } from "@gossip-glomers/checkers";
+import { RpcError } from "@gossip-glomers/protocol";
+import {
+  bodyField,
+  findLastExchange,
+  isVector,
+  Keyword,
+  type Operation,
+  type Run,
+  STATE_ERROR_NAMES,
+} from "@gossip-glomers/trace";
 
 /** Errors that no injected fault can excuse. */
 const REJECTIONS: ReadonlySet<string> = new Set(["not-supported", "malformed-request"]);
 
 /** Whether this scripted operation could fail with the same error on a correct node. */
-export function isExcusedInScript({ error }: Operation, hasFaults: boolean): boolean {
-  const name = isVector(error) ? error[0] : error;
-  // An error without a name is a client exception, caused for example by a malformed reply. Never excuse it.
-  if (!(name instanceof Keyword)) return false;
-  return STATE_ERROR_NAMES.has(name.name) || (hasFaults && !REJECTIONS.has(name.name));
+export function isExcusedInScript(run: Run, op: Operation, hasFaults: boolean): boolean {
+  const name = nameError(run, op);
+  if (name === undefined) return false;
+  return STATE_ERROR_NAMES.has(name) || (hasFaults && !REJECTIONS.has(name));
+}
+
+/** Returns undefined if the operation succeeded, or if its reply was malformed. */
+function nameError(run: Run, op: Operation): string | undefined {
+  const name = isVector(op.error) ? op.error[0] : op.error;
+  if (name instanceof Keyword) return name.name;
+  if (op.exception === undefined) return undefined;
+  // Some workloads record every failure as an exception, so only the messages say what happened.
+  if (isTimeout(run, op)) return "net-timeout";
+  const { reply } = findLastExchange(run, op);
+  if (reply === undefined || bodyField(reply, "type") !== "error") return undefined;
+  return RpcError.fromBody({ code: bodyField(reply, "code") }).codeName;
 }
