@@ -214,6 +214,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   output.status(null);
   const isBrief = !verbose && (run.outcome.kind === "crashed" || hasBriefReport(run.outcome.judged));
   const timeNote = await chooseTimeNote(run, isBrief, context);
+  // This also writes the HTML report.
   printRun(run, folder, context, { isBrief, timeNote, shrunk });
   const name = `${run.options.workload}, seed ${run.seed}`;
   context.results?.add(() => describeTest(name, run, folder, directory, shrunk));

@@ -27,6 +27,7 @@ interface PrintOptions {
   readonly shrunk?: ShrunkRun | null;
 }
 
+/** Writes the run's HTML report, and prints the terminal's. */
 export function printRun(
   run: CompletedRun,
   folder: string,

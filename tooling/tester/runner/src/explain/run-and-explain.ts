@@ -30,10 +30,12 @@ export async function runAndExplain(
   storeConfig: StoreConfig,
 ): Promise<Explanation & { readonly folder: string }> {
   const { onVerdict, smallRun, ...controls } = config;
+  // Some runtimes record source lines slowly, and so leave them to a rerun.
   const omitsSourceLines = defersSourceLines(test.subject);
   const unsaved = await runAndStoreLive(test, { ...controls, omitsSourceLines }, storeConfig);
   const store = (run: CompletedRun) => ({ folder: unsaved.save(run) });
   try {
+    // The first rerun withdraws the verdict if a node waited for real I/O.
     return await explainFailure(unsaved.run, { signal: controls.signal, onVerdict, store, smallRun });
   } finally {
     // Finish the stored run even if explaining throws.

@@ -113,6 +113,7 @@ async function performAndJudge(
     },
     mutesOutput: config.mutesOutput === true,
   };
+  // The worker handles the job in ../simulation-worker.ts.
   const result = await pool.perform<JobNote, JobSummary>(job, listener, config.signal);
   if (result.run === null) return { ...result.summary, run: null };
   const { options, seed, files, ioReach = "none", stopReason, wallClockDay } = result.run;

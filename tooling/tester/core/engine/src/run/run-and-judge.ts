@@ -42,5 +42,6 @@ export async function judgeRecording(config: JudgeConfig, recording: Recording):
   if (sharedState !== null) return createCrashedOutcome(events, sharedState);
   if (stopReason?.kind === "crash" || stopReason?.kind === "budget")
     return concludeCrash(recording, stopReason);
+  // The diagnostics run later, when a caller first reads the findings.
   return judgeEvents(config, recording);
 }
