@@ -139,6 +139,14 @@ test.runIf(canTest("python3"))(
   },
 );
 
+test("--save hides a long exported value and a typed password, and lists the variables to export", async () => {
+  const folder = createProject();
+  const flags = ["--module", "node.mjs", "--env", `STRIPE=${SECRET}`, "--", "redis://u:7f3a91@db/x"];
+  const { out } = await glomersInChild({ STRIPE_SK: SECRET }, folder, "challenges", "2", "--save", ...flags);
+  expect(out).toMatch(/export.*PASSWORD_FOR_U_AT_DB STRIPE_SK/);
+  expect(listLeakingFiles(folder)).toEqual([]);
+});
+
 test("results and remembered programs refer to the variable", async () => {
   const folder = createProject();
   const env = { VAULT_TOKEN: SECRET, XDG_STATE_HOME: join(folder, "state") };

@@ -16,6 +16,7 @@ import { readConfigText } from "@gossip-glomers/programs/find/config/read-config
 import { addEntries, formatEntry } from "@gossip-glomers/programs/find/config/write-config";
 import { Folder } from "@gossip-glomers/programs/find/folder";
 import { writeOutputFile } from "@gossip-glomers/runner/store/output-files";
+import { listReferences } from "@gossip-glomers/trace";
 import { ENTRY_RULES, introduceEntries, suggestEntry } from "../../program/ask-for-program.ts";
 import type { Context } from "../../terminal/context.ts";
 import { type ExitCode, exitCode } from "../../terminal/exit-code.ts";
@@ -57,6 +58,7 @@ export function saveTable(request: ProgramRequest, context: Context): ExitCode {
   else
     lines.push(config === null ? `Created ${CONFIG_FILE}, without entries.` : `${CONFIG_FILE} is unchanged.`);
   if (kept.length > 0) lines.push(`Kept the entries for ${kept.map(({ id }) => id).join(" ")}.`);
+  lines.push(...remindOfVariables(entries));
   output.print([...lines, ...describeGaps(table, drafts.length > 0)].join("\n"));
   return exitCode.valid;
 }
@@ -91,6 +93,13 @@ function toPortable(options: Subject, context: Context): Subject {
     return { ...options, file: `.${file.slice(context.directory.length)}` };
   const home = locateHome(context);
   return file.startsWith(`${home}/`) ? { ...options, file: `~${file.slice(home.length)}` } : options;
+}
+
+/** Lists exported variables too, because the next shell or CI job needs them as well. */
+function remindOfVariables(entries: readonly string[]): readonly string[] {
+  const names = new Set(entries.flatMap(listReferences));
+  if (names.size === 0) return [];
+  return [`Secrets are not saved. Before you run a test, export these variables: ${[...names].join(" ")}`];
 }
 
 function describeGaps(table: ProgramTable, hasDrafts: boolean): readonly string[] {

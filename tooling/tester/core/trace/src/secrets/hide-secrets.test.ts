@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { tmpdir } from "node:os";
+import { relative } from "node:path";
 import { describe, expect, test } from "vitest";
 import { shellQuote, splitQuotedCommand } from "../run-store/argv.ts";
 import { hideSecrets } from "./hide-secrets.ts";
@@ -8,7 +9,19 @@ import { mapPieces, toReference } from "./references.ts";
 
 const VALUE = `made up 'x" $y 7f3a91`;
 const DATABASE_URL = "pg://ann:made-up@db/x";
-const ENV = { COPY: VALUE, TOKEN: VALUE, NODE_ENV: "production", DATABASE_URL, INTERVAL: "500" };
+const LONG = "made-up-16-chars";
+const ENV = {
+  COPY: VALUE,
+  TOKEN: VALUE,
+  NODE_ENV: "production",
+  DATABASE_URL,
+  INTERVAL: "500",
+  LONG,
+  SHORTER: "fifteen-letters",
+  COMMAND: "python3 -u node.py",
+  FOLDER: import.meta.dirname,
+  CACHE_KEY: "hide-secrets",
+};
 const TOKEN = toReference("TOKEN");
 
 function runInShell(command: string, env: NodeJS.ProcessEnv) {
@@ -24,6 +37,13 @@ describe("hideSecrets", () => {
     { given: ["--bin", `node a.js ${VALUE}`], hidden: "--bin node a.js <TOKEN>" },
     { given: [`--build=make ${VALUE}`], hidden: "--build=make <TOKEN>" },
     { given: ["--", `--db=${DATABASE_URL}`], hidden: "-- --db=<DATABASE_URL>" },
+    { given: ["--env", `A=${LONG}`, "--", `--auth=${LONG}`], hidden: "--env A=<LONG> -- --auth=<LONG>" },
+    {
+      given: ["--", `pg://${LONG}_ro:pw@db`],
+      hidden: "-- pg://<LONG>_ro:<PASSWORD_FOR___ENV_LONG__RO_AT_DB>@db",
+    },
+    { given: ["--bin", "./hide-secrets hide-secrets"], hidden: "--bin ./hide-secrets <CACHE_KEY>" },
+    { given: ["--build", "A=hide-secrets make"], hidden: "--build A=<CACHE_KEY> make" },
     { given: ["--env", "DB_PASS=made up 1"], hidden: "--env DB_PASS=<DB_PASS>" },
     { given: ["--env", "A_KEY=made-up-1", "--", "made-up-1"], hidden: "--env A_KEY=<A_KEY> -- <A_KEY>" },
     { given: ["--env", "TOKEN=made-up-1", "--", VALUE], hidden: "--env TOKEN=<TOKEN_2> -- <TOKEN>" },
@@ -54,6 +74,11 @@ describe("hideSecrets", () => {
     ["--", "--profile", "production"],
     ["--env", "MODE=production", "--env", "MONKEY=made-up-1"],
     ["--env", "INTERVAL=500", "--env", "MAX_TOKENS=500"],
+    ["--", ENV.SHORTER, ENV.FOLDER],
+    ["--bin", ENV.COMMAND, "--build", ENV.COMMAND],
+    ["--bin", "./hide-secrets-echo", "--build", "./hide-secrets.sh"],
+    ["--bin", "hide-secrets"],
+    ["--bin", `node '${relative(".", import.meta.filename)}'`],
     ["-w", "production", "--bin", "./a production"],
     ["--", "--counter-key=global-counter", "http://db:80/a@b", "ssh://git@host"],
     ["--build", 'A_TOKEN=$(cat file) B_TOKEN="$MY_VARIABLE" make https://u:$MY_VARIABLE@host'],
