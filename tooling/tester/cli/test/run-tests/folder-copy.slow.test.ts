@@ -34,6 +34,21 @@ it.runIf(canTest("python3"))(
   },
 );
 
+it.each([
+  { command: "challenges 1 --bin ./node.mjs", suggestsEnv: true },
+  { command: "challenges 1 --module server.mjs", suggestsEnv: false },
+  { command: "challenges 1 2 --jobs 2 --module server.mjs", suggestsEnv: false },
+  { command: "test -w echo --module server.mjs", suggestsEnv: false },
+])("$command refuses a folder that is too large, and fails no part", async ({ command, suggestsEnv }) => {
+  const preamble = 'import { execFileSync } from "node:child_process"; execFileSync("true");';
+  const files = { "server.mjs": writeEchoServer("", preamble), "node.mjs": "#!/usr/bin/env node\n" };
+  const folder = createLibraryProject({ ...files, "video.mp4": "" });
+  truncateSync(join(folder, "video.mp4"), 2 ** 30);
+  const { code, err } = await glomersInChild({}, folder, ...command.split(" "));
+  expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining("video.mp4")]);
+  expect(err.includes("env python3")).toBe(suggestsEnv);
+});
+
 it("a server that deletes files in node_modules gets no process run, because the copy links to them", async () => {
   const preamble = 'import { rmSync } from "node:fs"; rmSync("node_modules/.cache", { recursive: true });';
   const cached = "node_modules/.cache/keep";

@@ -1,7 +1,8 @@
+import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { confineDebuggedScript, confineScript } from "./choose-copy.ts";
+import { confineDebuggedScript, confineScript, planStartOfCopy } from "./choose-copy.ts";
 
 const FILES = {
   "node.py": "#!/usr/bin/env python3\n",
@@ -58,4 +59,18 @@ it("a debugged script starts in a copy, but runs its original code", async () =>
     args: ["-u", join(program.cwd, "node.py"), "out.log"],
     copy: { codePaths: [] },
   });
+});
+
+it.each([
+  ["node.py", ["/usr/bin/env", "python3"]],
+  ["node.ts", ["/usr/bin/env", "-S NO_COLOR=1 deno run -A"]],
+  ["start.sh", ["/bin/sh"]],
+])("a copy of %s starts through its interpreter only if it cannot be executed", (name, interpreter) => {
+  const script = join(createProject(FILES), name);
+  chmodSync(script, 0o755);
+  expect(planStartOfCopy(script, ["-v"])).toEqual({ file: script, args: ["-v"] });
+  // Imitate a `noexec` mount with a non-executable file. `access` cannot tell the difference.
+  chmodSync(script, 0o644);
+  const { file, args } = planStartOfCopy(script, ["-v"]);
+  expect([file, ...args]).toEqual([...interpreter, script, "-v"]);
 });

@@ -4,7 +4,7 @@
  * A project's tool must run in place. In a copy, `uv run` and `pnpm start` conclude that the project has moved, and
  * rewrite the user's installed packages to point into the copy. A shell script may call such a tool.
  */
-import { realpathSync } from "node:fs";
+import { accessSync, constants, realpathSync } from "node:fs";
 import { basename, isAbsolute, resolve } from "node:path";
 import type { Executable } from "@gossip-glomers/host/build/executable";
 import { isSource } from "@gossip-glomers/host/files/source-tree";
@@ -56,6 +56,22 @@ export async function withFolderCopy(program: Executable, directory: string): Pr
   // List the folder now, so that one that is too large is refused before a run begins.
   await listOriginals(directory);
   return { ...program, copy: { folder: directory, codePaths } };
+}
+
+/**
+ * Returns the command that starts a script's copy. If the temporary directory is mounted with `noexec`, the kernel
+ * refuses to start the copy, so we pass it to the interpreter in its shebang as the kernel would.
+ */
+export function planStartOfCopy(file: string, args: readonly string[]): Pick<Executable, "file" | "args"> {
+  try {
+    accessSync(file, constants.X_OK);
+    return { file, args };
+  } catch {
+    const head = ifAccessible(() => readHead(file, SHEBANG_BYTES)) ?? "";
+    const [, interpreter, argument] = /^#![ \t]*(\S+)[ \t]*(.*\S)?/.exec(head) ?? [];
+    if (interpreter === undefined) return { file, args };
+    return { file: interpreter, args: argument === undefined ? [file, ...args] : [argument, file, ...args] };
+  }
 }
 
 function isScript({ file, args }: Executable, directory: string): boolean {

@@ -63,6 +63,31 @@ it("keeps a link into the folder inside the copy, even if the link is absolute",
     expect(realpathSync(join(path, name))).toBe(join(path, "data"));
 });
 
+it("copies an outside file that the folder links to, so that a write leaves the original intact", async () => {
+  const user = createUser({ "shared/state.txt": "real" });
+  symlinkSync("../shared/state.txt", join(user.folder, "relative"));
+  symlinkSync(join(user.parent, "shared/state.txt"), join(user.folder, "absolute"));
+  symlinkSync("absolute", join(user.folder, "indirect"));
+  await (await user.take()).release();
+  writeFiles(user.parent, { "shared/state.txt": "edited" });
+  const { path } = await user.take();
+  for (const name of ["relative", "indirect"]) {
+    expect(read(path, name)).toBe("edited");
+    writeFileSync(join(path, name), "lost");
+  }
+  expect(read(path, "absolute")).toBe("lost");
+  expect(read(user.parent, "shared/state.txt")).toBe("edited");
+});
+
+it("keeps a link to outside code, whose imports lie beside the original", async () => {
+  const user = createUser({ "lib/a.mjs": "", "lib/a.jar": "", "lib/tool": "" });
+  chmodSync(join(user.parent, "lib/tool"), 0o755);
+  const names = ["a.mjs", "a.jar", "tool"];
+  for (const name of names) symlinkSync(`../lib/${name}`, join(user.folder, name));
+  const { path } = await user.take();
+  for (const name of names) expect(realpathSync(join(path, name))).toBe(join(user.parent, "lib", name));
+});
+
 it("lets only the user open a copy", async () => {
   const { root } = await createUser({}).take();
   for (const folder of [root, dirname(root)]) expect(statSync(folder).mode & 0o777).toBe(0o700);
@@ -124,5 +149,5 @@ it("saves only the files that the nodes wrote", async () => {
 it("refuses a folder that is too large, and names its largest entry and the way out", async () => {
   const user = createUser({ "mine/videos/a.mp4": "" });
   truncateSync(join(user.folder, "videos/a.mp4"), 501 * 2 ** 20);
-  await expect(user.take()).rejects.toThrow(/more than 500 MB.*"videos".*--bin "env /);
+  await expect(user.take()).rejects.toThrow(/more than 500 MB.*"videos".*smaller folder/);
 });

@@ -1,16 +1,28 @@
 /** Lists what a copy of the user's folder must contain, and what an existing copy does contain. */
-import { lstatSync, readlinkSync } from "node:fs";
+import { lstatSync, readlinkSync, realpathSync } from "node:fs";
 import { readdir } from "node:fs/promises";
-import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";
 import { GENERATED_FOLDER_MARKS, isWithin, RUN_FOLDER } from "@gossip-glomers/host/files/project-files";
+import { isSource } from "@gossip-glomers/host/files/source-tree";
 import { RunFolders } from "@gossip-glomers/simulator/node";
-import { ifAccessible, listAncestors, listNames, statIfPresent } from "@gossip-glomers/trace/file-system";
+import {
+  hasExecuteBit,
+  ifAccessible,
+  listAncestors,
+  listNames,
+  statIfPresent,
+} from "@gossip-glomers/trace/file-system";
 
 const MAX_ENTRIES = 20_000;
 const MAX_MEGABYTES = 500;
 
 const LINKED_NAMES: ReadonlySet<string> = new Set([".git", "node_modules"]);
+
+const LIBRARY = /\.(jar|node|dylib|so[.\d]*)$/;
+
+/** A path such as `/dev/stderr` leads to another file in each process. */
+const PER_PROCESS_PATH = /^\/(dev|proc)\//;
 
 /** Two entries at one path have the same `stamp` only if the entry has not changed in between. */
 export type Entry = { readonly stamp: string } & (
@@ -35,8 +47,9 @@ export class FolderTooLarge extends OptionError {}
 export async function listOriginals(folder: string): Promise<Listing> {
   const contents = new Map<string, Entry>();
   let bytes = 0;
-  for await (const [path, entry] of walk(folder, chooseTreatment)) {
-    contents.set(path, adaptForCopy(path, entry, folder));
+  for await (const [path, original] of walk(folder, chooseTreatment)) {
+    const entry = adaptForCopy(path, original, folder);
+    contents.set(path, entry);
     bytes += countBytes(entry);
     if (bytes > MAX_MEGABYTES * 2 ** 20)
       refuse(`${MAX_MEGABYTES} MB`, findLargest(folder, contents, countBytes));
@@ -108,9 +121,22 @@ function createLink(target: string): Entry {
 function adaptForCopy(path: string, entry: Entry, folder: string): Entry {
   if (entry.kind === "folder") return FOLDER;
   if (entry.kind === "file" || entry.target === path) return entry;
+  const target = resolve(dirname(path), entry.target);
+  if (!isWithin(target, folder)) return ifAccessible(() => readLinkedData(target)) ?? entry;
   // Make an absolute link into the folder relative, because it would otherwise lead out of the copy.
-  const leadsInside = isAbsolute(entry.target) && isWithin(entry.target, folder);
-  return leadsInside ? createLink(relative(dirname(path), entry.target) || ".") : entry;
+  return isAbsolute(entry.target) ? createLink(relative(dirname(path), target) || ".") : entry;
+}
+
+/**
+ * Returns a file to copy in place of a link that leads out of the folder, so that a write leaves the original intact.
+ * Code stays linked, because runtimes look for its imports beside the original.
+ */
+function readLinkedData(target: string): Entry | undefined {
+  const file = realpathSync(target);
+  const isCode = isSource(file) || LIBRARY.test(file) || hasExecuteBit(file);
+  const entry = readEntry(file);
+  if (isCode || entry.kind !== "file" || PER_PROCESS_PATH.test(target)) return undefined;
+  return { ...entry, stamp: `${entry.stamp} ${file}` };
 }
 
 /** Lists `folder` and the folders above it, and a link to each of their other entries. */
@@ -144,7 +170,7 @@ function findLargest(folder: string, contents: Listing, measure: (entry: Entry) 
 function refuse(limit: string, largest: string): never {
   throw new FolderTooLarge(
     `Nodes run in a copy of your current folder, but it contains more than ${limit}. ` +
-      `The largest entry found is ${JSON.stringify(largest)}. Move that out, or change to a smaller folder. ` +
-      'To run the nodes in the folder itself, start them with env, as in --bin "env python3 node.py".',
+      `The largest entry found is ${JSON.stringify(largest)}. Move that out, or run from a smaller folder. ` +
+      "If the nodes need a subfolder that you move, leave a symbolic link to it.",
   );
 }

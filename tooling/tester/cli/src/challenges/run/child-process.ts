@@ -9,6 +9,7 @@
 import { fork } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
+import { OptionError } from "@gossip-glomers/engine";
 import { createProgram } from "@gossip-glomers/programs/program";
 import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
 import { killMarked, markNodes } from "@gossip-glomers/simulator/node";
@@ -17,9 +18,10 @@ import { requestOnlyTask, sendTask } from "../../process/parent-side.ts";
 import { toSurroundings } from "../../program/surroundings.ts";
 import { TailBuffer } from "../../tail-buffer.ts";
 import type { Context } from "../../terminal/context.ts";
+import { exitCode } from "../../terminal/exit-code.ts";
 import { createErrorResult, type PartResult } from "../part-result.ts";
 import type { PartProgress, ProgressListener } from "./part-progress.ts";
-import { runPart } from "./run-part.ts";
+import { runPart, toErrorResult } from "./run-part.ts";
 
 interface ChildTask extends PartTask {
   /** Tags the nodes' processes, so that the parent can kill them if the child dies first. */
@@ -54,6 +56,8 @@ export async function runPartInChild(
 
   killMarked(childTask.mark);
   const { code, signal } = end;
+  // The child has refused the command, as `toErrorResult` would have done in this process.
+  if (code === exitCode.badArguments) throw new OptionError(stderrTail.text.trimEnd());
   // The usual sender of SIGKILL is the kernel's out-of-memory killer.
   const cause =
     signal === "SIGKILL"
@@ -82,6 +86,6 @@ export async function runPartForParent(context: Context): Promise<void> {
     };
     // The parent has run the build command.
     const program = createProgram(task.subject, toSurroundings(context));
-    return runPart(task, program, partContext, notify).finally(stopListening);
+    return runPart(task, program, partContext, notify).catch(toErrorResult).finally(stopListening);
   });
 }

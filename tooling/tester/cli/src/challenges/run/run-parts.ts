@@ -6,16 +6,15 @@
 import { availableParallelism } from "node:os";
 import { relative } from "node:path";
 import type { Part } from "@gossip-glomers/challenges";
-import { OptionError } from "@gossip-glomers/engine";
 import { isCommandLine } from "@gossip-glomers/host/build/command-line";
 import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
 import type { Context } from "../../terminal/context.ts";
 import type { ChallengesOptions } from "../command-options.ts";
-import { createErrorResult, type PartResult, type PartResults } from "../part-result.ts";
+import type { PartResults } from "../part-result.ts";
 import { runPartInChild } from "./child-process.ts";
 import { FailureOrder } from "./failure-order.ts";
 import type { ProgressListener } from "./part-progress.ts";
-import { type Explain, runPart } from "./run-part.ts";
+import { type Explain, runPart, toErrorResult } from "./run-part.ts";
 import { type PartSlot, scheduleParts } from "./schedule-parts.ts";
 import { StatusBoard } from "./status-board.ts";
 
@@ -135,11 +134,6 @@ async function addReports(
     if (result?.kind === "decided") completed.set(id, { ...result, report });
   }
   return completed;
-}
-
-function toErrorResult(error: unknown): PartResult {
-  if (error instanceof OptionError) return createErrorResult(error.message);
-  throw error;
 }
 
 function describeTask(
