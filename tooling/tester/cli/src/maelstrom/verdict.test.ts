@@ -34,6 +34,6 @@ test("an unknown verdict is blamed on a missing gnuplot, and ours is not compare
     "it could not draw its graphs, because gnuplot is missing or failed",
   );
   expect(renderRecheck(run, directory, { colours: false }).replace(/\s+/g, " ")).toContain(
-    "UNKNOWN: no verdict to compare with, so the one above is ours alone",
+    "UNKNOWN: no verdict to compare with",
   );
 });

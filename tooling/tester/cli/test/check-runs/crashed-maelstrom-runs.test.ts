@@ -136,11 +136,12 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: (
 });
 
 test.each(["no-gnuplot", "checker-throws", "out-of-memory"])(
-  "%s has no stored verdict to compare with, alone and in a table",
+  "%s has no stored verdict to compare with, alone, in JSON and in a table",
   async (name) => {
     const { unwrapped } = await check(RUNS, name);
-    expect(unwrapped).toContain("UNKNOWN: no verdict to compare with, so the one above is ours alone");
-    expect(unwrapped).not.toContain("valid?");
+    expect(unwrapped).toContain("UNKNOWN: no verdict to compare with");
+    expect(unwrapped).not.toMatch(/valid\?|To see its verdict/);
+    expect(JSON.parse((await check(RUNS, name, true)).out)).toMatchObject({ agrees: null, differences: [] });
     const directory = createStore(name);
     copyFolder(join(RUNS, "no-git"), join(directory, "store/no-git"));
     const { out } = await check(directory, "store");
@@ -160,6 +161,10 @@ test.each(["exit-after-init", "exit-in-the-middle"])(
     );
   },
 );
+
+test("a node's last valid message is not quoted as if it explained the exit", async () => {
+  expect((await check(RUNS, "exit-after-init")).out).not.toContain("init_ok");
+});
 
 test("a history keeps its verdict if Maelstrom crashed while it analysed it", async () => {
   const directory = createStore("killed-in-analysis");

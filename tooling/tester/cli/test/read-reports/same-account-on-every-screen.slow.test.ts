@@ -128,7 +128,7 @@ it("a page of a check with other options does not change the table", async () =>
 it.each(["out-of-memory", "killed-in-analysis", "no-gnuplot", "checker-throws"])(
   "the summary of %s says that Maelstrom's analysis failed",
   (name) => {
-    expect(getSummary(`runs/crashed/${name}`).maelstrom?.note).toContain("ours alone");
+    expect(getSummary(`runs/crashed/${name}`).maelstrom?.note).toContain("Maelstrom reached no verdict");
   },
 );
 

@@ -147,8 +147,9 @@ function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEv
   const hasJournal = run.events.some(({ kind }) => kind === "send");
   const circumstances =
     hasJournal && !isUnproven ? facts.flatMap((fact) => restateWithoutTime(node, fact)) : [];
-  // Some programs print their error to stdout.
-  const lastOutput = isErrorKnown ? [] : quoteLines("stdout", stdout.slice(-1));
+  // Some programs print their error to stdout. Skip a message, because a quote would make it look wrong.
+  const printedText = stdout.slice(-1).filter((line) => !line.startsWith("{"));
+  const lastOutput = isErrorKnown ? [] : quoteLines("stdout", printedText);
   return {
     facts: [...cause, ...circumstances],
     advice: !hasStarted && setup.advice.length > 0 ? setup.advice : exit.advice,

@@ -168,7 +168,7 @@ function describeMaelstromsVerdict({ valid: ours, maelstrom }: JudgedRun): Maels
   if (failedAnalysis.length > 0 && valid !== false)
     return {
       valid,
-      note: `Maelstrom reached no verdict, so this one is ours alone. ${render(failedAnalysis)}`,
+      note: `Maelstrom reached no verdict. ${render(failedAnalysis)}`,
     };
   return {
     valid,

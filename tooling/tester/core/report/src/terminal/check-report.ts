@@ -192,8 +192,7 @@ function compareWithStored(checked: CheckedRun, summary: RunSummary, palette: Pa
     ];
   }
   if (stored === null || comparison === null) {
-    if (checked.failedAnalysis.length > 0)
-      return ["no verdict: there is no results.edn, so the verdict above is ours alone"];
+    if (checked.failedAnalysis.length > 0) return ["no verdict: there is no results.edn"];
     if (checked.isAborted) return ["no history file, so there is no verdict to compare"];
     const reason =
       unfinished?.crashed === true
@@ -209,8 +208,7 @@ function compareWithStored(checked: CheckedRun, summary: RunSummary, palette: Pa
     return [`${verdict}: ${count}`, ...differences.map(describeDifference)];
   }
   if (unfinished !== null) return [`${verdict}: no verdict to compare with, because the run did not finish`];
-  if (lacksStoredVerdict(checked))
-    return [`${verdict}: no verdict to compare with, so the one above is ours alone`];
+  if (lacksStoredVerdict(checked)) return [`${verdict}: no verdict to compare with`];
   if (summary.outcome === "failed" && storedValid === checked.valid)
     return ["Checking the history again gives the same result, so the failure above stands"];
   return [`The run was saved as ${verdict}. Checking it again gives ${describeAgreement(checked)}`];
@@ -258,10 +256,10 @@ function describeDifference({ field, ours, stored }: Difference): string {
  * Whether our results equal the stored ones, or null if there is nothing to compare. For an unfinished run,
  * returns false if the stored results contradict the partial history, and otherwise null.
  */
-function agreesWithStored({ comparison, unfinished }: CheckedRun): boolean | null {
-  if (comparison === null) return null;
-  if (comparison.differences.length > 0) return false;
-  return unfinished === null ? true : null;
+function agreesWithStored(checked: CheckedRun): boolean | null {
+  if (checked.comparison === null) return null;
+  if (listDifferences(checked).length > 0) return false;
+  return checked.unfinished === null && !lacksStoredVerdict(checked) ? true : null;
 }
 
 /** The table's data for one run. A table may have thousands of rows, so a row must not retain its run. */
@@ -275,8 +273,9 @@ type Agreement =
   | { readonly kind: "qualified"; readonly qualification: string };
 
 function decideAgreement(checked: CheckedRun): Agreement {
-  if (listDifferences(checked).length > 0) return { kind: "disagrees" };
-  if (agreesWithStored(checked) === null || lacksStoredVerdict(checked)) return { kind: "not compared" };
+  const agrees = agreesWithStored(checked);
+  if (agrees === null) return { kind: "not compared" };
+  if (!agrees) return { kind: "disagrees" };
   const qualification = qualifyAgreement(checked);
   return qualification === null ? { kind: "agrees" } : { kind: "qualified", qualification };
 }
@@ -374,7 +373,7 @@ export function checkToJson(checked: CheckedRun, shrunk: JudgedRun | null = null
       .map(findingToJson)
       .map(omitInventedTimes),
     agrees: agreesWithStored(checked),
-    differences: (checked.comparison?.differences ?? []).map(({ field, ours, stored }) => ({
+    differences: listDifferences(checked).map(({ field, ours, stored }) => ({
       field,
       ours: wireJson(ours),
       stored: wireJson(stored),

@@ -6,11 +6,6 @@ function formatValidity(valid: Validity): string {
   return valid ? "valid" : "invalid";
 }
 
-function formatMaelstromVerdict(valid: Validity): string {
-  if (valid === "unknown") return "cannot judge";
-  return valid ? "accepts" : "rejects";
-}
-
 /** Describes where Maelstrom's checks are weaker than ours, keyed by checker or anomaly name. */
 const OVERSIGHTS = {
   "altered-reply": "does not compare a reply with its request",
@@ -43,6 +38,8 @@ export const RESULT_WORDING = {
     `However, Maelstrom would ignore all later output of ${node}, which may fail the run.`,
   "maelstrom-verdict": (p: { verdict: MaelstromVerdict; isOriginalOnly: boolean }): string =>
     `(Maelstrom ${p.verdict} ${p.isOriginalOnly ? "the original" : "this"} run.)`,
-  "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>
-    `Maelstrom ${formatMaelstromVerdict(valid)} this history. To see its verdict, add --maelstrom-compat.`,
+  "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string => {
+    if (valid === "unknown") return "Maelstrom cannot judge this history.";
+    return `Maelstrom ${valid ? "accepts" : "rejects"} this history. To see its verdict, add --maelstrom-compat.`;
+  },
 } as const;
