@@ -3,7 +3,7 @@
  * a spin lock on lin-kv. Repeated polls are not a storm, because they stop once another node acts, for
  * example by releasing the lock.
  *
- * We consider the polling futile only if a client times out during the burst. We ignore timeouts that overlap
+ * We consider the polling futile if a client times out during the burst. We ignore timeouts that overlap
  * a fault, because the fault may have blocked the lock holder or whichever node must act.
  */
 import {

@@ -224,3 +224,29 @@ test.each([
 ])("heavy traffic on a timer %s", (_, projectedRest, isResending, expected) => {
   expect(resend({ projectedRest, isResending })).toEqual(expected);
 });
+
+/** n0 and n1 ask each other for a count, and ask again after each reply and a pause. */
+function isMutualPollingStopped(pauseNs: Nanoseconds): boolean {
+  const limit = new StormLimit({ nodeCount: 2, latencyMs: 0, isRealTime: false });
+  const links = [
+    { src: "n0", dest: "n1" },
+    { src: "n1", dest: "n0" },
+  ];
+  let id = 0;
+  for (let round = 0; round < 3_000; round++) {
+    const at = round * pauseNs;
+    const requests = links.map((link) => ({ ...link, id: id++, body: { type: "pull", msg_id: round } }));
+    const reply = { type: "pull_ok", in_reply_to: round, count: 0 };
+    const replies = links.map((link) => ({ ...link, id: id++, body: reply }));
+    for (const messages of [requests, replies]) {
+      for (const message of messages) limit.write({ kind: "send", at, ...message });
+      for (const message of messages) limit.write({ kind: "recv", at, id: message.id });
+    }
+  }
+  return limit.signal.aborted;
+}
+
+test("nodes that poll each other are stopped only if they never let the clock advance", () => {
+  expect(isMutualPollingStopped(0)).toBe(true);
+  expect(isMutualPollingStopped(1e6)).toBe(false);
+});

@@ -57,6 +57,13 @@ const UNCOMPARED_MESSAGES = 1_000;
 const MIN_REPEATS = 4_000;
 
 /**
+ * At zero latency, the network lets time pass once a node has made 1,000 round trips at one instant
+ * (round-trips.ts), but not if the node also receives requests. Nodes that poll each other therefore stop the
+ * clock, and no client can time out. This many repeats per node are twice what a node needs to start the clock.
+ */
+const MAX_INSTANT_POLLS_PER_NODE = 4_000;
+
+/**
  * A loop whose bodies keep changing is stopped only once its burst has this size. Correct nodes may take
  * hundreds of turns, for example to compare hash buckets, and only waiting shows whether they finish. The size
  * bounds the CPU time that an endless loop wastes, even if its messages grow with each hop.
@@ -129,6 +136,8 @@ export class StormLimit extends RunMonitor {
   #lastSentAt: Nanoseconds = 0;
   #burstStart: Nanoseconds = 0;
   #messagesInBurst = 0;
+  /** Counts the repeated polls, and their replies, since the clock last advanced. */
+  #pollsAtInstant = 0;
   #charactersInBurst = 0;
   /** Counts the messages since a looping message last had a body that was new to its burst. */
   #messagesSinceNewBody = 0;
@@ -263,6 +272,7 @@ export class StormLimit extends RunMonitor {
 
   #limitRepeats(event: SendEvent): void {
     if (this.#followsPause(event)) this.#beginBurst(event.at);
+    if (event.at > this.#lastSentAt) this.#pollsAtInstant = 0;
     this.#lastSentAt = event.at;
     this.#messagesInBurst += 1;
     if (!involvesService(event)) this.#loops.noteBurstLength(this.#messagesInBurst);
@@ -279,7 +289,10 @@ export class StormLimit extends RunMonitor {
     }
     for (const earlier of this.#postponed.splice(0)) this.#countRepeat(earlier);
     const isRepeatedPoll = this.#countRepeat(event, this.#isLooping(event));
-    if (isRepeatedPoll) this.#limitSize(event);
+    if (isRepeatedPoll) {
+      this.#pollsAtInstant += 1;
+      this.#limitSize(event);
+    }
     if (isRepeatedPoll && mayBeCrashLoop && !isReply(event)) this.#crashLoops.noteRepeatedRequest(event);
 
     const repeats = Math.max(this.#countFutile(this.#repeats), this.#countFutile(this.#repeatsBetweenNodes));
@@ -358,7 +371,8 @@ export class StormLimit extends RunMonitor {
   }
 
   #countFutile({ all, ofPolls }: Repeats): number {
-    return this.#polls.areFutile ? all : all - ofPolls;
+    const isClockStopped = this.#pollsAtInstant > MAX_INSTANT_POLLS_PER_NODE * this.#nodeCount;
+    return this.#polls.areFutile || isClockStopped ? all : all - ofPolls;
   }
 
   #getMaxRepeats(): number {
