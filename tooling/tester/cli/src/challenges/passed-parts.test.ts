@@ -96,7 +96,7 @@ describe("the 5b to compare with", () => {
     recordResults(improved, [createResult("5b", "passed", 1)]);
     expect(lookUp5b(improved)).toEqual({
       metrics: new Map([["msgs/op", 9]]),
-      name: "an earlier 5b run of this program",
+      name: "your 5b solution",
       isSameProgram: false,
     });
   });

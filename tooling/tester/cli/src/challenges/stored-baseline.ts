@@ -21,10 +21,10 @@ export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
   const { subject, directory } = snapshot.scope;
   function toBaseline(pass: StoredPass): Baseline {
     const isOwn = pass.program === resolve(directory, subject.file);
-    const owner = isOwn ? "this program" : relative(directory, pass.program) || ".";
+    const path = escapeControls(relative(directory, pass.program) || ".");
     return {
       metrics: new Map([["msgs/op", pass.msgsPerOp]]),
-      name: `an earlier ${pass.row} run of ${escapeControls(owner)}`,
+      name: isOwn ? `your ${pass.row} solution` : `an earlier ${pass.row} run of ${path}`,
       isSameProgram: isResultOf(pass, snapshot),
     };
   }

@@ -9,6 +9,7 @@ import {
   assertOptionsTakeEffect,
   buildRepeatCommand,
   clusterOptions,
+  hasOperations,
   isWorkloadFile,
   needsRealTime,
   OptionError,
@@ -184,14 +185,12 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
     // A pipe already has its line of progress.
     if (output.interactive) announceFailure(found.outcome, SHRINKING, output);
   }
+  const timeLimit = hasOperations(options.script) ? null : seconds(options.timeLimitSeconds);
   const config = {
     signal: interruption.signal,
     again: buildRepeatCommand(argv, context.programArgs, seed, getCliName()),
     // Hide progress for piped runs in virtual time, where it would be noise.
-    observer:
-      subject.kind === "bin" || output.interactive
-        ? createProgressObserver(output, seconds(options.timeLimitSeconds))
-        : {},
+    observer: subject.kind === "bin" || output.interactive ? createProgressObserver(output, timeLimit) : {},
     trace: createEventLogger(options, (line) => output.print(line)),
     async beforeJudging() {
       // One turn of the event loop flushes the store, and delivers any signal that has already arrived.

@@ -15,6 +15,10 @@ describe("a line of progress", () => {
     );
   });
 
+  it("shows no time limit for a run that ends with its script", () => {
+    expect(formatProgress(after(2, 9), null, null)).toBe("2.0 s   4.5 ops/s   9 succeeded");
+  });
+
   it("says whether a partition is on", () => {
     expect(formatProgress(after(2, 9, { partitioned: true }), null, seconds(10))).toBe(
       "2.0 s of 10 s   4.5 ops/s   9 succeeded   network partitioned",

@@ -39,8 +39,8 @@ export function throttleProgress(
   };
 }
 
-/** @param timeLimit - the length of the run's main phase */
-export function createProgressObserver(output: ProgressOutput, timeLimit: Nanoseconds): Observer {
+/** @param timeLimit - the length of the run's main phase, or null if a script decides it */
+export function createProgressObserver(output: ProgressOutput, timeLimit: Nanoseconds | null): Observer {
   let latest: Progress | null = null;
   // Throttle by the run's own clock, so that the printed times are evenly spaced.
   const show = throttleProgress(output, () => (latest?.elapsed ?? 0) / 1e6);

@@ -8,6 +8,7 @@ import { createServer, type Server, type ServerResponse } from "node:http";
 import { json } from "node:stream/consumers";
 import { brotliDecompressSync } from "node:zlib";
 import type { Subject } from "@gossip-glomers/engine";
+import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { isAllowedHost, LOOPBACK_HOSTS, respond } from "./http.ts";
 import type { ProgramRunner, RunRequest } from "./program-runner.ts";
 
@@ -52,7 +53,10 @@ export function adaptPageToProgram(
   { kind, file }: Pick<Subject, "kind" | "file">,
   challengeId: string | null,
 ): string {
-  const data = JSON.stringify({ name: file, kind, challengeId }).replaceAll("<", "\\u003c");
+  const data = JSON.stringify({ name: file, kind, challengeId, cliName: getCliName() }).replaceAll(
+    "<",
+    "\\u003c",
+  );
   const script = `<script type="application/json" id="program">${data}</script>`;
   // Insert the script with a function, because a replacement string would expand `$&` in the file name.
   return html

@@ -3,6 +3,7 @@ import { request, type Server } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { renderRunRows } from "@gossip-glomers/report/html";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createStoreServer } from "./server.ts";
@@ -141,4 +142,12 @@ it("does not serve a page that was written while Maelstrom was still running", a
     const { status, text } = await sendRequest(path);
     expect([status, text.includes("written too early")]).toEqual([200, false]);
   }
+});
+
+it.each([
+  ["invalid", true],
+  ["unknown", false],
+] as const)("the list shows an %s run as a failure: %s", (outcome, isFailure) => {
+  const status = { outcome, part: null, headline: "", because: "", leadsWithFinding: false, maelstrom: null };
+  expect(renderRunRows([{ name: "echo/1", status }]).includes('class="bad"')).toBe(isFailure);
 });

@@ -46,9 +46,11 @@ export function listSweepOffers(test: TestOptions, program: Program, cliName: st
     },
   ];
   if (test.nodes.length > 1) {
+    const clientCount = Math.max(test.concurrency, MIN_CLIENTS_PER_NODE * test.nodes.length);
+    const additions = clientCount > test.concurrency ? "harsher faults and more clients" : "harsher faults";
     offers.push({
-      purpose: "Add harsher faults and concurrent requests, which a correct solution may not survive",
-      command: buildCommand(Math.max(test.concurrency, MIN_CLIENTS_PER_NODE * test.nodes.length), []),
+      purpose: `Add ${additions}, which a correct solution may not survive`,
+      command: buildCommand(clientCount, []),
     });
   }
   return offers;

@@ -49,6 +49,14 @@ it("only the harsher sweep adds clients, because a correct node may rely on havi
   expect(harsher).toContain("--node-counts 3 --concurrency 6");
 });
 
+it.each([
+  ["4", true],
+  ["6c", false],
+])("the harsher sweep after %s mentions clients only if it adds some", (id, addsClients) => {
+  const offers = listSweepOffers(getRequiredOptions(getPart(id)), { file: "node.mjs", args: [] }, "glomers");
+  expect(offers[1]?.purpose.includes("clients")).toBe(addsClients);
+});
+
 it("the sweep has partitions only after a part that requires them", () => {
   const partitioned = OFFICIAL_PARTS.filter(({ id }) => listSweeps(id)[0]?.includes("--faults partition "));
   expect(partitioned.map(({ id }) => id)).toEqual(["2", "3c", "3d", "3e", "4", "6b", "6c"]);

@@ -37,7 +37,7 @@ export {
 } from "./run/status.ts";
 export { CLIENT_TIMEOUT_MS, describeSuspension, hasNodeExited } from "./run/suspension.ts";
 export { isNodesFault } from "./run/unsupported-calls.ts";
-export { affectsNoLink, formatScript, parseScript } from "./script/notation.ts";
+export { affectsNoLink, formatScript, isOperationLine, parseScript } from "./script/notation.ts";
 export { listUnfiredFaults } from "./script/unfired-faults.ts";
 export { buildWorkload } from "./workloads/define/build-workload.ts";
 export { runDeterministically, runUnguarded } from "./workloads/define/determinism.ts";

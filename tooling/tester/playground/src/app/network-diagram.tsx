@@ -6,6 +6,7 @@
  * diagram is one tab stop: the arrow keys move between nodes and links, and Enter or Space acts as a click.
  */
 
+import { pluralize } from "@gossip-glomers/report";
 import { isService } from "@gossip-glomers/trace";
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
@@ -85,7 +86,7 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
         class={isCut ? "link is-cut" : intactClass}
         {...getButtonProps(nodes.length + index, isCut, toggle)}
       >
-        <title>{`${a.name} and ${b.name}: ${count} messages. Click to ${isCut ? "reconnect" : "disconnect"} this link.`}</title>
+        <title>{`${a.name} and ${b.name}: ${pluralize(count, "message")}. Click to ${isCut ? "reconnect" : "disconnect"} this link.`}</title>
         <path class="line" d={path} style={isCut ? "" : getStrokeStyle(count)} />
         {isCut && traffic?.lossyLinks.has(key) && <LossMark x={(a.x + b.x) / 2} y={(a.y + b.y) / 2} />}
         <path class="hit-area" d={path} />

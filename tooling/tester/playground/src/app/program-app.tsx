@@ -164,7 +164,7 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
         </button>
       </p>
       <p>To run the official test in a terminal:</p>
-      <pre>{`glomers challenges ${step.id} --${program.kind} ${shellQuote(program.name)}`}</pre>
+      <pre>{`${program.cliName} challenges ${step.id} --${program.kind} ${shellQuote(program.name)}`}</pre>
       {repeatCommand !== undefined && (
         <>
           <p>To repeat the last run:</p>

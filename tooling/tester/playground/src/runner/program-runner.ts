@@ -13,6 +13,8 @@ export interface Program {
   readonly kind: "bin" | "module";
   /** The challenge that the command named or guessed, if any. */
   readonly challengeId: string | null;
+  /** How the user starts `glomers`, such as `./glomers`. */
+  readonly cliName: string;
 }
 
 /** The page starts with this version, so that the server's first event does not trigger a second run. */

@@ -5,20 +5,24 @@ import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { Progress } from "@gossip-glomers/simulator";
 import type { Nanoseconds } from "@gossip-glomers/trace";
 
-/** For example: `12.0 s of 30 s   998 ops/s   11980 succeeded   3 with unknown outcome   network split`. */
+/**
+ * For example: `12.0 s of 30 s   998 ops/s   11980 succeeded   3 with unknown outcome   network split`.
+ *
+ * @param timeLimit - null if the run ends when its script does
+ */
 export function formatProgress(
   progress: Progress,
   previous: Progress | null,
-  timeLimit: Nanoseconds,
+  timeLimit: Nanoseconds | null,
 ): string {
   const { ok, fail, info, elapsed, inFlight, partitioned } = progress;
   const completed = countCompleted(progress) - (previous === null ? 0 : countCompleted(previous));
   const interval = elapsed - (previous?.elapsed ?? 0);
   const rate = interval > 0 ? (completed * 1e9) / interval : 0;
-  const isPastLimit = elapsed > timeLimit;
+  const isPastLimit = timeLimit !== null && elapsed > timeLimit;
   const time = `${(elapsed / 1e9).toFixed(1)} s`;
   const fields = [
-    isPastLimit ? time : `${time} of ${timeLimit / 1e9} s`,
+    timeLimit === null || isPastLimit ? time : `${time} of ${timeLimit / 1e9} s`,
     `${rate.toFixed(rate < 10 ? 1 : 0)} ops/s`,
     `${ok} succeeded`,
   ];

@@ -69,6 +69,7 @@ test("a stale read is shown with the write that was meant to prevent it", () => 
 
   const findings = run.diagnose(checkCounter);
   expect(findings[0]?.story.because).toContain("a node must first change a key itself.");
+  expect(findings[0]?.story.because).toContain("Writing a key's existing value is not a change.");
   // n0 did change a key: it stored the sum that its read now misses.
   expect(findings[0]?.story.because).not.toContain("had changed no key");
   expect(listSentences(findings)).toContain('seq-kv sets "sync" to 0 for n0, which changes nothing');

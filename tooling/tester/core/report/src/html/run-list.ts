@@ -15,7 +15,7 @@ export interface ListedRun {
 const OUTCOME_CLASSES = {
   valid: "good",
   invalid: "bad",
-  unknown: "bad",
+  unknown: "",
   failed: "bad",
   unreadable: "bad",
   running: "",

@@ -37,6 +37,12 @@ test.each([
   expect(describePass(pass).headline).toBe(headline);
 });
 
+test("a pass on two nodes says that the values reached both", () => {
+  const pass = checkCalls("g-set", [ADD, [0, "read", "ok", "[1]", true], [1, "read", "ok", "[1]", true]]);
+  const header = { ...pass.header, nodes: ["n0", "n1"] };
+  expect(describePass({ ...pass, header }).headline).toBe("Every value reached both nodes.");
+});
+
 test("a history that only Maelstrom accepts gets no guarantee", () => {
   const pass = checkCalls(
     "g-set",

@@ -82,7 +82,8 @@ function describeFinalReads({ header, run }: Pass): string {
   const count = [...sent].filter((value) => reads.every((read) => read.has(value))).length;
   const values = count === sent.size ? "Every value" : `${count} of ${pluralize(sent.size, "value")}`;
   if (reads.length !== header.nodes.length) return `${values} appeared in every final read`;
-  return `${values} reached ${reads.length === 1 ? "the node" : `all ${reads.length} nodes`}`;
+  if (reads.length === 1) return `${values} reached the node`;
+  return `${values} reached ${reads.length === 2 ? "both" : `all ${reads.length}`} nodes`;
 }
 
 /** A clause to append to a sentence. Empty for a bare history (no messages) and a single node (no peers). */

@@ -62,3 +62,20 @@ test("prints a loss rate without a rounding error", () => {
   } as const;
   expect(describeSettings({ ...header, options: { loss: 0.07 } })).toBe("echo on 1 node, 7 % message loss");
 });
+
+test.each([
+  [["0s n0 broadcast 7", "0-1s cut n0"], "scripted operations"],
+  [["0-1s cut n0"], "60 s at 5 operations/s"],
+])("the settings of the script %j give a rate only if the workload made the operations", (script, load) => {
+  const header = {
+    kind: "run",
+    version: 1,
+    workload: "broadcast",
+    nodes: ["n0", "n1"],
+    clock: "virtual",
+    seed: 1,
+    keyOrder: "maelstrom",
+    options: { "time-limit": 60, rate: 5, script },
+  } as const;
+  expect(describeSettings(header)).toBe(`broadcast on 2 nodes, ${load}`);
+});

@@ -1,7 +1,7 @@
 /** Describes a run's settings and operations, each in one sentence. */
 
 import { lookupNumber } from "@gossip-glomers/challenges";
-import type { JudgedRun, TestOptions } from "@gossip-glomers/engine/data";
+import { isOperationLine, type JudgedRun, type TestOptions } from "@gossip-glomers/engine/data";
 import type { DatumRecord, Operation, TraceHeader } from "@gossip-glomers/trace";
 import { formatSignificant, pluralize } from "../format.ts";
 
@@ -29,7 +29,10 @@ export function describeSettings({ workload, nodes, options }: TraceHeader): str
   const { "time-limit": seconds, rate, latency, loss } = options;
   // A bare history names no nodes.
   const parts = [nodes.length === 0 ? workload : `${workload} on ${pluralize(nodes.length, "node")}`];
-  if (seconds !== undefined) {
+  // Scripted operations replace the workload's, so the rate and the time limit do not describe such a run.
+  if (readNames(options.script).some(isOperationLine)) {
+    parts.push("scripted operations");
+  } else if (seconds !== undefined) {
     parts.push(rate === undefined ? `${seconds} s` : `${seconds} s at ${rate} operations/s`);
   }
   if (typeof latency === "number" && latency > 0) parts.push(`latency ${latency} ms`);

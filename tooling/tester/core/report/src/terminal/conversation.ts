@@ -64,7 +64,8 @@ export function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolea
   if (ignored > 0) counts.push(`${groupDigits(ignored)} unanswered`);
   if (refused.size > 0) counts.push(formatRefusals(row, "failed with"));
   const scope = isBesideShrunkRun ? "original" : "whole";
-  return `${groupDigits(sent)} "${formatType(type)}" messages between nodes in the ${scope} run: ${counts.join(", ")}.`;
+  const noun = sent === 1 ? "message" : "messages";
+  return `${groupDigits(sent)} "${formatType(type)}" ${noun} between nodes in the ${scope} run: ${counts.join(", ")}.`;
 }
 
 function renderRegularities(

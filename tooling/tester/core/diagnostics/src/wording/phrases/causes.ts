@@ -150,7 +150,8 @@ export const CAUSE_WORDING = {
   "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return stale values.`,
   "advice-default-for-missing-key": (p: { service: string }): string =>
     `${p.service} starts empty, so use a default value when a read fails with error 20.`,
-  "advice-refresh-seq-kv": "To force an up-to-date read, a node must first change a key itself.",
+  "advice-refresh-seq-kv":
+    "To force an up-to-date read, a node must first change a key itself. Writing a key's existing value is not a change.",
   "advice-ask-service-again": "Retry the read, or use lin-kv.",
   "advice-no-op-cas-proves-nothing": "A cas that changes nothing can succeed against stale state.",
 

@@ -3,6 +3,7 @@ import type { Nanoseconds } from "@gossip-glomers/trace";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { groupDigits } from "../../format.ts";
+import { formatCount } from "../format.ts";
 import type { Span } from "../timeline/span.ts";
 import type { Searchable } from "./filter.ts";
 import { useMatches } from "./use-matches.ts";
@@ -22,7 +23,7 @@ interface Event {
 }
 
 interface Props<Row> extends TimelineLink {
-  /** The plural noun for the rows, such as "messages". */
+  /** The noun for one row, such as "message". */
   readonly noun: string;
   /** In order of time. */
   readonly rows: readonly Row[];
@@ -67,7 +68,7 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
     <>
       <div class="tools">
         <label class="filter">
-          Filter {noun}
+          Filter {noun}s
           <input
             type="search"
             value={query}
@@ -78,7 +79,7 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
         </label>
         <span role="status" aria-busy={!isComplete}>
           {rows !== props.rows && `${groupDigits(rows.length)}${isComplete ? "" : "…"} of `}
-          {groupDigits(props.rows.length)} {noun}
+          {formatCount(props.rows.length, noun)}
         </span>
         {onShowTime !== null && selectedRow?.at !== undefined && (
           <span class="keys">double-click or Enter: show in the timeline</span>
@@ -91,7 +92,7 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
         {selectedRow !== undefined && (
           <>
             <VirtualTable
-              label={noun}
+              label={`${noun}s`}
               columns={columns}
               rows={rows}
               selectedIndex={selectedIndex}

@@ -43,7 +43,7 @@ export function LogSection({ run, untimedLogs, ...link }: Props): JSX.Element {
       {lines.length > 0 && (
         <EventBrowser
           {...link}
-          noun="log lines"
+          noun="log line"
           rows={lines}
           columns={untimedLogs?.length === 0 ? TIMED_COLUMNS : UNTIMED_COLUMNS}
           toSearchable={({ node, line }) => ({ fields: { node }, text: `${node} ${formatLine(line)}` })}

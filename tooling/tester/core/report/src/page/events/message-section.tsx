@@ -49,7 +49,7 @@ export function MessageSection({ run, followedId, ...link }: Props): JSX.Element
       <h2>Messages</h2>
       <EventBrowser
         {...link}
-        noun="messages"
+        noun="message"
         rows={messages}
         columns={columns}
         toSearchable={(message) => toSearchable(message, run)}
