@@ -5,6 +5,7 @@
 
 import type { TemplateName } from "@gossip-glomers/programs/templates";
 import type { WorkloadName } from "@gossip-glomers/protocol";
+import { getContractName } from "@gossip-glomers/templates/contract-name";
 import { type Field, REQUESTS, type Request } from "./requests.ts";
 
 type RenderNode = (title: string, requests: readonly Request[], workload: WorkloadName) => string;
@@ -72,15 +73,6 @@ serve({
 ${handlers.join("\n\n")}
 });
 `;
-}
-
-/**
- * Returns the name under which the library exports a workload. This is normally the camel-case name, but
- * `linKv` already names the service client.
- */
-export function getContractName(workload: WorkloadName): string {
-  if (workload === "lin-kv") return "linKvWorkload";
-  return workload.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 }
 
 /**

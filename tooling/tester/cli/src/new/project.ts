@@ -12,13 +12,13 @@ import {
   type TemplateName,
 } from "@gossip-glomers/programs/templates";
 import type { WorkloadName } from "@gossip-glomers/protocol";
+import { renderUnitTest } from "@gossip-glomers/templates/unit-test";
 import { getRequiredOptions, listSweepOffers, type SweepOffer } from "../terminal/sweep-offer.ts";
 import { renderEmptyNode } from "./empty-node.ts";
 import { exercises, getTestOptions } from "./exercises.ts";
 import { renderProcessSection, renderTestSection } from "./library-readme.ts";
 import { LIBRARY_BUILD_OUTPUT } from "./maelstrom-commands.ts";
 import { renderServiceComment, SERVICE_OF_WORKLOAD } from "./service-comment.ts";
-import { renderUnitTest } from "./unit-test.ts";
 
 /** The libraries go in both folders, as if `npm install` had copied them from `vendor` to `node_modules`. */
 const PACKAGE_FOLDERS = ["vendor", "node_modules/@gossip-glomers"];

@@ -10,6 +10,7 @@ import { getStep } from "./steps.ts";
 
 const TSC = join(import.meta.dirname, "../../../../../node_modules/.bin/tsc");
 const ESBUILD = join(import.meta.dirname, "../../node_modules/esbuild");
+const VITEST = join(import.meta.dirname, "../../node_modules/vitest");
 const TYPE_ROOTS = join(import.meta.dirname, "../../node_modules/@types");
 
 const { code: javaScriptOf3c } = (await loadWorkspace(RELEASED_LINKS.solutionOf3c)).workspace;
@@ -23,7 +24,7 @@ test("a project has the learner's node, and says how to test it", () => {
 
 test("a project needs only packages that are known to have no install script, which pnpm would reject", () => {
   const { devDependencies } = JSON.parse(unzipProject("3c").get("package.json") ?? "");
-  expect(Object.keys(devDependencies)).toEqual(["@types/node", "esbuild-wasm", "typescript"]);
+  expect(Object.keys(devDependencies)).toEqual(["@types/node", "esbuild-wasm", "typescript", "vitest"]);
 });
 
 test("a project runs with nothing installed", () => {
@@ -68,7 +69,15 @@ test.each([
 test("a project has the types of its packages", () => {
   const misuse = "// @ts-expect-error\nlinKv(7);\n";
   const cwd = writeProject(unzipProject("5b", getSolution(getStep("5b")) + misuse));
+  symlinkSync(VITEST, join(cwd, "node_modules/vitest"));
   expect(() => execFileSync(TSC, ["--typeRoots", TYPE_ROOTS], { cwd })).not.toThrow();
+});
+
+test("a project's unit test passes a correct node", () => {
+  const cwd = writeProject(unzipProject("5b"));
+  symlinkSync(VITEST, join(cwd, "node_modules/vitest"));
+  const result = spawnSync(process.execPath, [join(VITEST, "vitest.mjs"), "run"], { cwd, encoding: "utf8" });
+  expect(result).toMatchObject({ status: 0, stdout: expect.stringContaining("1 passed") });
 });
 
 function expectAnswerToInit(cwd: string, program: string): void {

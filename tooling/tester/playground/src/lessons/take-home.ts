@@ -4,8 +4,9 @@
  * The project uses the `glomers new --library` template, so nothing needs to be installed, and later parts
  * use the same template. The editor's code is saved unchanged as `server.ts`.
  */
+import { renderUnitTest } from "@gossip-glomers/templates/unit-test";
 import { strToU8, type Zippable, zipSync } from "fflate";
-import { getPart, type Step } from "./steps.ts";
+import { getPart, getWorkload, type Step } from "./steps.ts";
 
 // A zip entry keeps its Unix mode in the upper 16 bits of its attributes.
 const ZIP_OS_UNIX = 3;
@@ -28,6 +29,7 @@ export function zipProject(
     if (path.startsWith("vendor/")) files.set(path.replace("vendor", "node_modules/@gossip-glomers"), text);
   }
   files.set("server.ts", code);
+  files.set("server.test.ts", renderUnitTest(getWorkload(step), false));
   files.set("README.md", `${createReadme(step)}\n${commonFiles["README.md"] ?? ""}`);
 
   const entries: Zippable = {};
@@ -48,6 +50,10 @@ function createReadme(step: Step): string {
 
 The README of the playground's repository says how to install \`glomers\`, which needs Node 26.13 or newer. This folder needs no
 installation: the packages that the node imports are in \`vendor\`, and \`node_modules\` has a copy of them.
+
+To run the unit test in \`server.test.ts\`:
+
+    npm install && npm test
 
 You may also try the node on Maelstrom, the challenges' official tester. With its folder for MAELSTROM, run:
 

@@ -1,6 +1,6 @@
-/** Renders `server.test.ts` for `glomers new --library`. Any correct node passes its tests. */
+/** Renders `server.test.ts` for `glomers new --library` and the playground's download. Any correct node passes its tests. */
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import { getContractName } from "./empty-node.ts";
+import { getContractName } from "./contract-name.ts";
 
 interface Example {
   readonly title: string;
