@@ -18,9 +18,8 @@ export const search: DefaultTheme.LocalSearchOptions = {
       // Disable fuzzy matching for short terms, or `cas` would find `can` and `has`.
       fuzzy: (term) => (term.length > 4 ? 0.2 : false),
       boost: { title: 4, titles: 2, text: 2 },
-      // Rank the API, internals and upgrade notes lower, because most readers want the manual.
-      boostDocument: (id) =>
-        /^\/(api\/|tooling\/|docs\/internals\/|docs\/guides\/upgrading)/.test(id) ? 0.5 : 1,
+      // Rank the API, internals and changelogs lower, because most readers want the manual.
+      boostDocument: (id) => (/^\/(api\/|tooling\/|docs\/internals\/)|\/CHANGELOG/.test(id) ? 0.5 : 1),
     },
   },
 };

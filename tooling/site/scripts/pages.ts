@@ -1,7 +1,7 @@
 /** The repository's Markdown pages, with links rewritten for the site. */
 import { posix } from "node:path";
 import { relink } from "@gossip-glomers/release/relink";
-import { type Document, documents } from "../src/documents.ts";
+import { changelogs, type Document, documents } from "../src/documents.ts";
 
 const { GITHUB_SERVER_URL = "https://github.com", GITHUB_REPOSITORY } = process.env;
 
@@ -16,7 +16,9 @@ const baseUrl = repositoryUrl === undefined ? UNKNOWN_REPOSITORY : `${repository
 /** Renames `.github`, because GitHub Pages omits hidden folders. */
 const toSitePath = (path: string): string => path.replace(/^\.github\//, "github/");
 
-const sitePaths = new Set(documents.map(({ path }) => toSitePath(path)));
+const sources = [...documents, ...changelogs];
+
+const sitePaths = new Set(sources.map(({ path }) => toSitePath(path)));
 
 /** Returns the site's page for a path in the repository. As on GitHub, a folder stands for its README. */
 export function findPage(path: string): string | undefined {
@@ -26,7 +28,7 @@ export function findPage(path: string): string | undefined {
 
 /** Returns a page's GitHub edit URL. Generated pages, such as the API reference, have none. */
 export function findEditUrl(sitePath: string): string | undefined {
-  const source = documents.find(({ path }) => toSitePath(path) === sitePath);
+  const source = sources.find(({ path }) => toSitePath(path) === sitePath);
   return repositoryUrl && source && `${repositoryUrl}/edit/main/${source.path}`;
 }
 
@@ -34,7 +36,7 @@ const isPicture = (path: string): boolean => /\.(png|svg)$/.test(path);
 
 const isOnSite = (path: string): boolean => isPicture(path) || findPage(path) !== undefined;
 
-export const pages: readonly Document[] = documents.map(({ path, text }) => ({
+export const pages: readonly Document[] = sources.map(({ path, text }) => ({
   path: toSitePath(path),
   text: relink(text, { page: path, hasFile: isOnSite, baseUrl }),
 }));

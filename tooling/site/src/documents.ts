@@ -25,13 +25,21 @@ function listReadmes(): readonly string[] {
     .filter((path) => existsSync(join(root, path)));
 }
 
+const readDocument = (path: string): Document => ({ path, text: readFileSync(join(root, path), "utf8") });
+
 export const documents: readonly Document[] = [
   "README.md",
   "CONTRIBUTING.md",
   ...["docs", "docs/guides", "docs/reference", "docs/internals"].flatMap(listPages),
   ...listPages("packages/protocol/docs"),
   ...listReadmes(),
-].map((path) => ({ path, text: readFileSync(join(root, path), "utf8") }));
+].map(readDocument);
+
+/** The changelogs are on the site, but the documentation tests skip them, because they name removed options. */
+export const changelogs: readonly Document[] = listPackages(root)
+  .map(({ path }) => join(path, "CHANGELOG.md"))
+  .filter((path) => existsSync(join(root, path)))
+  .map(readDocument);
 
 /** Derives an anchor from a heading as GitHub does. */
 export function toAnchor(heading: string): string {
