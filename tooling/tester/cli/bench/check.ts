@@ -10,8 +10,6 @@
  *
  * Porcupine and Elle are libraries. To compare with them, write a short program that reads one of these files and
  * calls `CheckOperations` or `elle.list-append/check`. This repository does not include such programs.
- * For docs/reference/speed.md, Elle ran from source on Clojure 1.11. Its time excludes loading that source, but
- * its peak memory includes it.
  *
  * `pnpm bench` in core/checkers measures the checkers without reading files. It also covers a register with
  * 20 clients and many `:info` operations.
