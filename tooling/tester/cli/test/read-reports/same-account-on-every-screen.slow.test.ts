@@ -112,7 +112,7 @@ it("the --json and JUnit of a run agree with its later check", () => {
   const failedPart = liveRuns.get("runs/own/failed-part");
   expect(failedPart?.junit).toContain(`To pass: ${failedPart?.result.tests[0]?.condition?.text}`);
   expect(getSummary("runs/own/exited").outcome).toBe("failed");
-  expect(getSummary("runs/own/served-at-end").because).toContain("--time-limit");
+  expect(getSummary("runs/own/served-at-end").because).toContain("A longer run");
   expect(getSummary("runs/own/unfired-fault").headline).toContain("never fired");
   expect(existsSync(join(temp.path, "runs/own/shrunk/shrunk"))).toBe(true);
 });

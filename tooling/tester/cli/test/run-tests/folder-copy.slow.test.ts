@@ -49,6 +49,17 @@ it.each([
   expect(err.includes("env python3")).toBe(suggestsEnv);
 });
 
+it("a server that deletes files gets no process run in a folder that is too large to copy", async () => {
+  const preamble = 'import { rmSync } from "node:fs"; rmSync("data", { recursive: true, force: true });';
+  const files = { "server.mjs": writeEchoServer("", preamble), "data/keep": "", "video.mp4": "" };
+  const folder = createLibraryProject(files);
+  truncateSync(join(folder, "video.mp4"), 2 ** 30);
+  const args = ["challenges", "1", "--module", "server.mjs", "--seed", "1"];
+  const { code, out } = await glomersInChild(WITH_PROCESS_RUN, folder, ...args);
+  expect([code, out]).toEqual([exitCode.valid, expect.stringMatching(/too\s+large\s+to\s+copy/)]);
+  expect(existsSync(join(folder, "data/keep"))).toBe(true);
+});
+
 it("a server that deletes files in node_modules gets no process run, because the copy links to them", async () => {
   const preamble = 'import { rmSync } from "node:fs"; rmSync("node_modules/.cache", { recursive: true });';
   const cached = "node_modules/.cache/keep";

@@ -113,7 +113,7 @@ describe("glomers challenges", () => {
       "latest",
     ]);
     expect(out).toMatch(/^3b .*: FAIL, /m);
-    const [, lead = ""] = /✗ 3b .*\n\n(✗ 3b .*)/.exec(out) ?? [];
+    const [, lead = ""] = /✗ 3b .*\n\nTo pass: .*\n\n(✗ 3b .*)/.exec(out) ?? [];
     expectShown(lead, await readFindings(directory.path, "kept/latest"), "value-missing");
     const checked = await glomers(directory.path, "check", "kept/latest", "--json");
     expect(JSON.parse(checked.out).row.run).toBe("smoke");

@@ -103,9 +103,10 @@ import handlers
   writeFiles(folder, { "lib/handlers.py": readFileSync(join(folder, entry)), [entry]: main });
 }
 
+/** The file is just within the limit of the folder's copy. `folder-copy.slow.test.ts` tests a larger one. */
 function addHugeFile({ folder }: Project): void {
   writeFiles(folder, { "recording.mp4": "" });
-  truncateSync(join(folder, "recording.mp4"), 4 * 2 ** 30);
+  truncateSync(join(folder, "recording.mp4"), 450 * 2 ** 20);
 }
 
 function addManyFiles({ folder }: Project): void {
