@@ -18,7 +18,7 @@ import { foundNodeDown, listFailures, listKillsByTest } from "./expected-failure
 import { findLateFailure } from "./late-failure.ts";
 import { explainStall } from "./stalled-cluster.ts";
 
-/** @param isUndecided - whether the verdict is unknown because the types succeeded in the final phase */
+/** @param isUndecided - whether this checker's verdict is unknown because the types succeeded in the final phase */
 export function explainStats(
   run: Run,
   { neverOk }: StatsAnalysis,

@@ -163,6 +163,13 @@ export const TRIAGE_PROOFS: Proofs = {
     const attempts = completions.filter(({ op }) => op.f === type);
     return attempts.length === attemptCount && attempts.every(({ op }) => op.type !== "ok");
   },
+  "served-only-at-end": ({ type }, raw) => {
+    const successes = listCompletions(raw).filter(({ op }) => {
+      const opType = op.f === "ask-again" ? Object(op.value).type : op.f;
+      return op.type === "ok" && opType === type;
+    });
+    return successes.length > 0 && successes.every(({ op }) => op.final === true);
+  },
   "final-request-refused-by-all": (_fact, raw) => {
     const finalIds = new Set(
       listCompletions(raw).flatMap(({ op, reply }) => (op.final ? (reply ?? []) : [])),
