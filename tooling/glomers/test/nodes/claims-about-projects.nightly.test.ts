@@ -195,11 +195,25 @@ describe("all claims hold in JavaScript", () => {
     ["commits-old-terms", 57],
     ["confirms-unsent-entries", 5],
     ["leader-reads-locally", 2],
-    ["forgets-vote", 19],
     ["never-syncs", 17],
   ] as const)("about the Raft with %s", (bug, seed) => {
     const program = plantBug(RAFT_BUGS[bug], join(createDirectory().path, "raft"));
     return verifySweep({ kind: "module", file: program, args: [] }, {}, seed);
+  });
+
+  // Random faults seldom make two elections overlap, so a script has n2 vote for n0, restart, and vote for n1.
+  test("about the Raft with forgets-vote", () => {
+    const program = plantBug(RAFT_BUGS["forgets-vote"], join(createDirectory().path, "raft"));
+    const script = [
+      "0-1s pause n1",
+      "0-2s cut n0->n1",
+      "0-0.5s kill n2 after send request_vote_ok",
+      "0.8-2s cut n0",
+      "0.7s n0 write [1 1]",
+      "1.15s n1 write [1 2]",
+      "2.3s n0/2 read [1 nil]",
+    ];
+    return verifyRun("--module", program, `-w lin-kv --node-count 3 --at ${script.join(" --at ")}`);
   });
 });
 
