@@ -39,20 +39,16 @@ describe("a part fails", () => {
     phrase("key-not-found", { node: ANY_WORD, service: "seq-kv", type, key: { json: '"total"' } }),
   );
   const ignoredAdd = ["n1", "n2"].map((node) => phrase("final-request-unanswered", { node, type: "add" }));
+  // The official tests of 3d and 3e have no partitions, so the report must quote the condition that requires one.
+  const mustSurvivePartition =
+    /incorrect behaviour in the extra test "healed partition".*\sTo\spass:[^.]*\seven\safter\sa\spartition\./s;
 
   it.each<[part: string, mode: string, reason: RegExp, failedRun?: RegExp]>([
     ["4", "lost-update", /incorrect behaviour/, /smoke|stale reads|contention/],
     ["3c", "no-retry", /incorrect behaviour in the extra test "healed partition"/],
-    [
-      "3d",
-      "no-retry",
-      /incorrect behaviour in the extra test "healed partition".*\sThe\schallenge\srequires/s,
-    ],
-    [
-      "3e",
-      "no-retry",
-      /incorrect behaviour in the extra test "healed partition".*\sbuilds\son\s3d,\swhich\srequires/s,
-    ],
+    ["3c", "catches-up-slowly", /incorrect behaviour in the extra test "final partition"/],
+    ["3d", "no-retry", mustSurvivePartition],
+    ["3e", "no-retry", mustSurvivePartition],
     ["3b", "hangs-late", regex`✗ 3b .* incorrect behaviour\n[^]*${silences}`],
     ["6b", "waits-for-service", /transactions through a service.*not totally available/s, /^(?!official)/],
     ["3c", "values-in-service", /values kept in a service\n/, /smoke/],

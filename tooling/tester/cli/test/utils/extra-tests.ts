@@ -69,7 +69,7 @@ export async function runExtraTestsOnly(
   { isRealTime = false, seed = 1, file = PROGRAM } = {},
 ) {
   const { part, executor } = await createPart(id, mode, { seed, file });
-  const plan = planRuns(part).filter(({ kind }) => kind === "extra");
+  const plan = planRuns(part, { isRealTime }).filter(({ kind }) => kind === "extra");
   const executed = await execute(part, plan, executor, { isRealTime });
   return executed.map(({ run, evidence }) => {
     const verdict = evidence.problem === null ? (evidence.excuse ?? "passed") : "failed";
