@@ -78,7 +78,7 @@ test.each(["correct", "o-sync"])(
   "a log that POSIX keeps safe passes all three faults: %s",
   async (variant) => {
     const search = ["--faults", "kill,power-loss,clock", "--seeds", "8"];
-    const { out } = await glomers(
+    const { code, out } = await glomers(
       createDirectory().path,
       "sweep",
       ...STORE,
@@ -87,7 +87,9 @@ test.each(["correct", "o-sync"])(
       "--",
       variant,
     );
-    expect(out).toContain("8 seeds: 8 valid");
+    // In three runs, the only node is down for so long that a type of request succeeds only in the final phase.
+    expect(out).toContain("8 seeds: 5 valid, 0 invalid, 0 unknown, 3 unavailable");
+    expect(code).toBe(exitCode.valid);
   },
 );
 

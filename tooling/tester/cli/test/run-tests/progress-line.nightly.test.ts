@@ -33,7 +33,7 @@ async function runInTerminal(args: readonly string[]): Promise<string> {
 
 it("updates its progress line in place in a terminal", async () => {
   const stdout = await runInTerminal(echoTest);
-  const progress = stdout.match(/\d\.\d s of \d+ s {3}/g) ?? [];
+  const progress = stdout.match(/\d\.\d s {3}[\d.]+ ops\/s/g) ?? [];
   expect(progress.length).toBeGreaterThan(0);
   expect(stdout).toContain("\u001b[2K");
   expect(stdout).toContain("Everything looks good!");

@@ -134,14 +134,23 @@ describe.concurrent("in real time", () => {
     expect(checked.code).toBe(FAILED);
   });
 
-  it.each(["1", "2"])("an earlier run's journal is neither blamed nor deleted: --jobs %s", async (jobs) => {
+  it.each(["1", "2"])("no run inherits an earlier run's journal: --jobs %s", async (jobs) => {
     const path = copySubtleNodes();
-    writeFileSync(join(path, "journal"), "777\n");
-    const { code, out } = await run(path, "keeps-journal", "--jobs", jobs);
-    expect(out).toMatch(/did\s+not\s+recur.*may\s+have\s+left\s+\S*journal/s);
-    expect(code).toBe(NOT_JUDGED);
-    expect(readFileSync(join(path, "journal"), "utf8")).toMatch(/^777\n/);
+    expect((await run(path, "keeps-journal", "--jobs", jobs)).code).toBe(PASSED);
+    expect(readdirSync(path)).not.toContain("journal");
   });
+
+  it.each(["1", "2"])(
+    "a stale journal in the folder fails the part, and stays intact: --jobs %s",
+    async (jobs) => {
+      const path = copySubtleNodes();
+      writeFileSync(join(path, "journal"), "777\n");
+      const { code, out } = await run(path, "keeps-journal", "--jobs", jobs, "--json");
+      expect(readVerdict(out, "3a").kinds).toContain("value-nobody-sent");
+      expect(code).toBe(FAILED);
+      expect(readFileSync(join(path, "journal"), "utf8")).toBe("777\n");
+    },
+  );
 
   it.each([{}, { "debug.log": "" }])(
     "a log does not excuse a wrong answer that never recurs: %j",
