@@ -95,7 +95,7 @@ export const FIXTURE_CASES: readonly FixtureCase[] = [
   ...listCases("subtle-nodes.mjs", "fails-on-missing-key", inSequence("g-counter"), exitCode.invalid),
   ...listCases(
     "subtle-nodes.mjs",
-    "slow-gossip hangs-late repeats-values paced values-in-service",
+    "slow-gossip hangs-late repeats-values paced catches-up-slowly values-in-service",
     inSequence("broadcast"),
   ),
   ...listCases("subtle-nodes.mjs", "unwritten", inSequence("broadcast"), exitCode.invalid),
