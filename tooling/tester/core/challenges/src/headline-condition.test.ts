@@ -29,3 +29,11 @@ test.each<[part: string, kinds: FindingKind[], condition: string | undefined]>([
 ])("in %s, the findings %j quote %s", (part, kinds, condition) => {
   expect(quote(part, kinds)).toBe(condition);
 });
+
+test("an isolation anomaly that an altered reply explains quotes the condition about replies", () => {
+  const requested = { f: "w", key: "1", value: 2 } as const;
+  const headline = phrase("txn-reply-alters-step", { node: "n0", requested, returned: null });
+  const findings = [plainFinding("G1a", "error", { headline })];
+  const parts = PARTS.filter(({ id }) => id === "6c");
+  expect(parts.map((part) => findHeadlineCondition(part, findings, DECIDED)?.id)).toEqual(["all-steps"]);
+});

@@ -98,6 +98,9 @@ export function findHeadlineCondition(
 }
 
 function findBrokenCondition(part: Part, finding: Finding): Condition | null {
+  // An isolation anomaly keeps its kind if an altered reply explains it, but its headline is about that reply.
+  if (finding.story.phrases.headline.id === "txn-reply-alters-step")
+    return findCondition(part, "altered-step");
   for (const [check, kinds] of KINDS_BY_CHECK) {
     const condition = kinds.includes(finding.kind) ? findCondition(part, check) : null;
     if (condition !== null) return condition;
