@@ -31,7 +31,7 @@ test.each<[part: string, kinds: FindingKind[], condition: string | undefined]>([
 });
 
 test("an isolation anomaly that an altered reply explains quotes the condition about replies", () => {
-  const requested = { f: "w", key: "1", value: 2 } as const;
+  const requested = { f: "w", key: "1", value: "2" } as const;
   const headline = phrase("txn-reply-alters-step", { node: "n0", requested, returned: null });
   const findings = [plainFinding("G1a", "error", { headline })];
   const parts = PARTS.filter(({ id }) => id === "6c");
