@@ -16,7 +16,7 @@ jobs:
     # Scheduled runs are opt-in, so that an idle copy of this repository uses no minutes.
     if: github.event_name != 'schedule' || vars.SCHEDULES == 'true'
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 120
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
