@@ -171,7 +171,7 @@ describe.concurrent("a run without a verdict", () => {
     );
     expect(code).toBe(255);
     const crash = render(phrase("maelstrom-crashed-on-exit", { node: ANY_WORD, status: String(ANY_NUMBER) }));
-    expect(out).toMatch(toPattern(`FAILED ${crash}`, `UNKNOWN ${crash}`, "stdout:"));
+    expect(out).toMatch(toPattern(`FAILED ${crash}`, `UNKNOWN ${crash}`, "stderr: cannot go on"));
     expect(out).toMatch(/^Stored .*results\.edn/m);
   });
 

@@ -29,6 +29,15 @@ function createUser(files: Files) {
   return { parent, folder, saved, take };
 }
 
+function describeCopy(path: string) {
+  const code = join(path, "node.py");
+  return {
+    names: [readdirSync(path).sort(), readdirSync(dirname(path)).sort()],
+    code: existsSync(code) && read(code),
+    mode: statSync(path).mode,
+  };
+}
+
 function read(...segments: string[]): string {
   return readFileSync(segments.join("/"), "utf8");
 }
@@ -119,19 +128,37 @@ it("reuses an unchanged copy, and applies the user's edits without following the
   expect(read(user.parent, "shared/a")).toBe("shared");
 });
 
+it("copies again only what the nodes changed, and never follows a link that replaced a folder", async () => {
+  const user = createUser({ "mine/kept": "", "mine/data/a": "mine", "shared/a": "shared" });
+  const first = await user.take();
+  const { ino, ctimeMs } = statSync(join(first.path, "kept"));
+  writeFiles(first.path, { "__pycache__/node.pyc": "", "node.py": "lost" });
+  rmSync(join(first.path, "data"), { recursive: true });
+  symlinkSync(join(user.parent, "shared"), join(first.path, "data"));
+  await first.release();
+
+  const { path } = await user.take();
+  expect(statSync(join(path, "kept"))).toMatchObject({ ino, ctimeMs });
+  expect(readdirSync(path).sort()).toEqual(["data", "kept", "node.py"]);
+  expect([read(path, "node.py"), read(path, "data/a")]).toEqual(["code", "mine"]);
+  expect(read(user.parent, "shared/a")).toBe("shared");
+});
+
 it.each<[string, (path: string) => void]>([
   ["overwrote a file", (path) => writeFileSync(join(path, "node.py"), "lost")],
   ["deleted a file", (path) => rmSync(join(path, "node.py"))],
   ["created a folder named like a stored run", (path) => mkdirSync(join(path, "20300101T000000.000Z"))],
   ["created a file above the folder", (path) => writeFileSync(join(path, "../lock"), "")],
   ["changed a folder's permissions", (path) => chmodSync(path, 0o711)],
-])("deletes a copy whose nodes %s, but nothing behind its links", async (_, change) => {
+])("restores a copy whose nodes %s, and deletes nothing behind its links", async (_, change) => {
   const user = createUser({ "mine/node_modules/a": "package", "shared/a": "shared" });
   symlinkSync(join(user.parent, "shared"), join(user.folder, "lib"));
-  const { root, path, release } = await user.take();
-  change(path);
-  await release();
-  await expect.poll(() => existsSync(root)).toBe(false);
+  const first = await user.take();
+  const clean = describeCopy(first.path);
+  change(first.path);
+  expect(describeCopy(first.path)).not.toEqual(clean);
+  await first.release();
+  expect(describeCopy((await user.take()).path)).toEqual(clean);
   const names = ["mine/node.py", "mine/node_modules/a", "shared/a"];
   expect(names.map((name) => read(user.parent, name))).toEqual(["code", "package", "shared"]);
 });

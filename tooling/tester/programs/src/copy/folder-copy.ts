@@ -19,6 +19,9 @@ import { type Listing, listAll, listOriginals } from "./list-folder.ts";
 /** Without `EXCL`, Node truncates each new file, which is slower. */
 const COPY_MODE = constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE;
 
+/** Node finishes all pending file operations before it exits, so a long queue would delay Ctrl-C. */
+const MAX_PENDING_FILES = 64;
+
 const MS_PER_SECOND = 1000;
 
 export interface FolderCopy {
@@ -30,11 +33,11 @@ export interface FolderCopy {
 
 interface IdleCopy {
   readonly root: string;
-  /** The user's files that the copy was made from. */
+  /** The user's files of which the copy has an intact version. It contains nothing else. */
   readonly originals: Listing;
 }
 
-/** The copies that their nodes left unchanged. Updating one is much quicker than making another. */
+/** The copies that no run is using. Updating one is much quicker than making another. */
 const idleCopies: IdleCopy[] = [];
 
 /**
@@ -54,13 +57,17 @@ export async function takeCopy(folder: string): Promise<FolderCopy> {
   async function release(target: string): Promise<void> {
     const after = await listAll(root);
     const changes = findChanges(after, before);
-    if (changes.size === 0 && after.size === before.size) {
-      idleCopies.push({ root, originals });
+    moveFiles(changes, join(root, folder), target);
+    // Most runs change a few files, as Python does with its bytecode. The next run copies only those again.
+    try {
+      for (const path of changes.keys()) await rm(path, { recursive: true, force: true });
+    } catch {
+      // A node made a folder read-only. The copy is not reused, and is deleted when we exit.
       return;
     }
-    moveFiles(changes, join(root, folder), target);
-    // Delete in the background, because the verdict need not wait. What remains is deleted when we exit.
-    void Promise.allSettled([rm(root, { recursive: true })]);
+    const remaining = changes.size === 0 ? after : await listAll(root);
+    const intact = originals.entries().filter(([path]) => remaining.has(join(root, path)));
+    idleCopies.push({ root, originals: new Map(intact) });
   }
   return { root, release };
 }
@@ -81,12 +88,15 @@ function findChanges(listing: Listing, other: Listing): Listing {
 }
 
 async function createEntries(entries: Listing, root: string): Promise<void> {
-  const copying: Promise<void>[] = [];
+  let copying: Promise<void>[] = [];
   for (const [path, entry] of entries) {
     const copy = join(root, path);
     if (entry.kind === "folder") mkdirSync(copy);
     else if (entry.kind === "link") trySymlink(entry.target, copy);
     else copying.push(copyWithTime(path, copy, entry.mtimeMs));
+    if (copying.length < MAX_PENDING_FILES) continue;
+    await Promise.all(copying);
+    copying = [];
   }
   await Promise.all(copying);
 }

@@ -3,7 +3,7 @@
  * all copies are in one folder that only the user can open, and that is deleted however this process ends.
  */
 import { spawn } from "node:child_process";
-import { existsSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from "node:fs";
 import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,6 +16,8 @@ import { ifAccessible } from "@gossip-glomers/trace/file-system";
  */
 const DELETE_SCRIPT = 'read -r _; chmod -R u+rwx "$0"; rm -rf "$0"';
 
+const MAX_EXIT_DELAY_MS = 1000;
+
 let parent: string | undefined;
 
 /** Returns the real path of a new, empty folder. */
@@ -27,9 +29,19 @@ export function createCopyRoot(): string {
 function createParent(): string {
   // `mkdtemp` gives access only to the owner.
   const folder = realpathSync(mkdtempSync(join(tmpdir(), RunFolders.PREFIX)));
-  process.once("exit", () => ifAccessible(() => rmSync(folder, { recursive: true, force: true })));
+  process.once("exit", () => ifAccessible(() => deleteBriefly(folder)));
   deleteAfterExit(folder);
   return folder;
+}
+
+/** Leaves to the shell what it cannot delete soon, because many copies of a large folder would delay the exit. */
+function deleteBriefly(folder: string): void {
+  const deadline = performance.now() + MAX_EXIT_DELAY_MS;
+  for (const name of readdirSync(folder)) {
+    if (performance.now() > deadline) return;
+    rmSync(join(folder, name), { recursive: true, force: true });
+  }
+  rmSync(folder, { recursive: true, force: true });
 }
 
 /**
