@@ -4,11 +4,11 @@ import { describeRegressionTest, regressionTestSource } from "./regression-test.
 test("a regression test promises only to repeat the failure", () => {
   expect(describeRegressionTest("bug.mjs", false)).toBe("This test repeats the failure: node bug.mjs");
   const source = regressionTestSource("glomers test", "title", "..", 1, false);
-  expect(source).not.toContain("Confirm a fix with a sweep");
+  expect(source).not.toContain("confirm a fix with a sweep");
 });
 
 test("a regression test that needs preemption recommends a sweep", () => {
   expect(describeRegressionTest("bug.mjs", true)).toContain("So confirm a fix with a sweep");
   const source = regressionTestSource("glomers test", "title", "..", 1, true);
-  expect(source).toContain("Confirm a fix with a sweep");
+  expect(source).toContain("confirm a fix with a sweep");
 });
