@@ -23,12 +23,17 @@ it.runIf(canTest("python3"))("a Python node fails if it cannot start as a proces
 });
 
 it.runIf(canTest("python3"))(
-  "a folder that is too large skips the process run, and stops a test",
+  "a part does not pass if its process run's folder is too large to copy",
   async () => {
     const folder = createProject({ "node.py": CRASHING_NODE, "video.mp4": "" });
     truncateSync(join(folder, "video.mp4"), 2 ** 30);
     const part = await glomersInChild(WITH_PROCESS_RUN, folder, ...CHALLENGE);
-    expect([part.code, part.out]).toEqual([exitCode.valid, expect.stringMatching(/too\s+large\s+to\s+copy/)]);
+    expect([part.code, part.err]).toEqual([
+      exitCode.badArguments,
+      expect.stringMatching(/video.mp4.*--virtual/s),
+    ]);
+    const virtual = await glomersInChild(WITH_PROCESS_RUN, folder, ...CHALLENGE, "--virtual");
+    expect(virtual.code).toBe(exitCode.valid);
     const test = await glomersInChild({}, folder, "test", "-w", "echo", "--bin", "python3 node.py");
     expect([test.code, test.err]).toEqual([exitCode.badArguments, expect.stringContaining("video.mp4")]);
   },
@@ -55,8 +60,8 @@ it("a server that deletes files gets no process run in a folder that is too larg
   const folder = createLibraryProject(files);
   truncateSync(join(folder, "video.mp4"), 2 ** 30);
   const args = ["challenges", "1", "--module", "server.mjs", "--seed", "1"];
-  const { code, out } = await glomersInChild(WITH_PROCESS_RUN, folder, ...args);
-  expect([code, out]).toEqual([exitCode.valid, expect.stringMatching(/too\s+large\s+to\s+copy/)]);
+  const { code, err } = await glomersInChild(WITH_PROCESS_RUN, folder, ...args);
+  expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining("video.mp4")]);
   expect(existsSync(join(folder, "data/keep"))).toBe(true);
 });
 
