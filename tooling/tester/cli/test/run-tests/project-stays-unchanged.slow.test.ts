@@ -31,7 +31,9 @@ function readColumn(heading: string): Record<string, string | undefined> {
 describe.each(PROGRAMS)("$name", (node) => {
   const stopsAtWrite = node.name === "Python" || node.name === "Rust";
 
-  test.runIf(node.isTestable)("reaches what the manual says", async () => {
+  const isInTable = node.name !== "with real modules";
+
+  test.runIf(node.isTestable && isInTable)("reaches what the manual says", async () => {
     const project = createUserProject(node);
     const outside = createProject({ "settings.txt": "settings", "notes.txt": "notes" });
     async function runProbes(onlyWrite: string) {
@@ -47,17 +49,16 @@ describe.each(PROGRAMS)("$name", (node) => {
     async function describeWrite(probe: string): Promise<string> {
       const results = stopsAtWrite ? await runProbes(probe) : successes;
       if (results === null) return "stops";
-      if (!results.has(probe)) return "no";
-      const hasChangedOutside = readFileSync(join(outside, "notes.txt"), "utf8") !== "notes";
-      return probe === "write-outside" && hasChangedOutside ? "**yours**" : "its own";
+      return results.has(probe) ? "its own" : "no";
     }
+    const writes = new Set<string>();
+    for (const probe of ["write-data", "write", "write-outside"]) writes.add(await describeWrite(probe));
+    expect(readFileSync(join(outside, "notes.txt"), "utf8")).toBe("notes");
     expect(readColumn(node.name)).toEqual({
       "read your shell's variables": describeRead("variable"),
       "read your project's files by relative paths": describeRead("read"),
       "read files by absolute paths": describeRead("read-outside"),
-      "write files in `GLOMERS_DATA_DIR`": await describeWrite("write-data"),
-      "write files by relative paths": await describeWrite("write"),
-      "write files by absolute paths": await describeWrite("write-outside"),
+      "write files": [...writes].join(" or "),
     });
   });
 

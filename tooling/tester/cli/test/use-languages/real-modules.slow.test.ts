@@ -3,10 +3,11 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, describe, expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";
-import { glomers, glomersInChild } from "../utils/glomers.ts";
+import { glomers, glomersInChild, readStoredText } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
 import { endIdleWorkers } from "../utils/warm-workers.ts";
 
@@ -126,6 +127,7 @@ test("a sweep shrinks the run of a program that stops at an unsupported call", a
 });
 
 test("each node of each run gets an empty data directory, which is deleted afterwards", async () => {
+  const list = join(createProject({}), "directories");
   const server = createServer(
     writeEchoServer(
       "",
@@ -135,11 +137,11 @@ test("each node of each run gets an empty data directory, which is deleted after
       // All nodes begin to load before the first one continues.
       await null;
       fs.writeFileSync(process.env.GLOMERS_DATA_DIR + "/lock", "", { flag: "wx" });
-      fs.appendFileSync(new URL("directories", import.meta.url), env.GLOMERS_DATA_DIR + "\\n");`,
+      fs.appendFileSync(${JSON.stringify(list)}, env.GLOMERS_DATA_DIR + "\\n");`,
     ),
   );
   await simulate(server, { ...ECHO, nodes: 3, seeds: 2 });
-  const directories = readFileSync(join(server, "../directories"), "utf8").trim().split("\n");
+  const directories = readFileSync(list, "utf8").trim().split("\n");
   expect(new Set(directories.filter((path) => /n\d$/.test(path))).size).toBe(6);
   expect(directories.filter(existsSync)).toEqual([]);
 });
@@ -159,12 +161,56 @@ test("a package keeps the data directory and the folders that it found as it loa
   await simulate(join(folder, "server.mjs"), { ...ECHO, nodes: 2, seeds: 2 });
 });
 
-test("a run does not see the files that an earlier run left in its working directory", async () => {
-  const statements = 'if (!hasLock) fs.writeFileSync("lock", "", { flag: "wx" }); hasLock = true;';
+test.each([
+  ["in its working directory", '"lock"'],
+  ["beside its module", 'new URL("lock", import.meta.url)'],
+])("a run does not see the files that an earlier run left %s", async (_, path) => {
+  const statements = `if (!hasLock) fs.writeFileSync(${path}, "", { flag: "wx" }); hasLock = true;`;
   const source = writeEchoServer(statements, `${USES_VM} import fs from "node:fs"; let hasLock = false;`);
   const { code, out } = await runCommand(source, "sweep -w echo --seeds 4 --node-counts 1 --time-limit 1");
   expect(out).not.toContain("EEXIST");
   expect(code).toBe(exitCode.valid);
+});
+
+test("a module reads the user's files and variables, and its log shows the original paths", async () => {
+  const preamble = `${USES_VM}
+    import { readFileSync } from "node:fs";
+    console.error(process.env.GREETING, readFileSync("name.txt", "utf8"), import.meta.filename);`;
+  const statements = 'readFileSync(import.meta.dirname + "/missing.txt");';
+  const folder = createLibraryProject({
+    "server.mjs": writeEchoServer(statements, preamble),
+    "name.txt": "n",
+  });
+  const args = "test -w echo --node-count 1 --time-limit 1 --seed 1 --module server.mjs".split(" ");
+  await glomersInChild({ GREETING: "hello" }, folder, ...args);
+  const log = readStoredText(join(folder, "store/latest/node-logs/n0.log"));
+  expect(log).toContain(`hello n ${join(folder, "server.mjs")}`);
+  expect(log).toContain(`open '${join(folder, "missing.txt")}'`);
+  expect(log).not.toContain("/copy-");
+});
+
+test.each([
+  ["import", 'await import(import.meta.dirname + "/" + name)'],
+  ["import of a URL", "await import(new URL(name, import.meta.url).href)"],
+  ["import of a resolved path", 'await import(import.meta.resolve("./" + name))'],
+  ["require", 'createRequire(import.meta.url)(import.meta.dirname + "/" + name)'],
+])("a computed %s shares the node's other modules", async (_, load) => {
+  const preamble = `${USES_VM}
+    import { createRequire } from "node:module";
+    import { state } from "./state.mjs";
+    const name = ["plugin", "mjs"].join(".");
+    const plugin = ${load};`;
+  const folder = createLibraryProject({
+    "server.mjs": writeEchoServer(
+      'if (plugin.state !== state) return { echo: "another instance" };',
+      preamble,
+    ),
+    "plugin.mjs": 'export { state } from "./state.mjs";',
+    "state.mjs": "export const state = {};",
+  });
+  const args = "sweep -w echo --seeds 2 --time-limit 1 --module server.mjs".split(" ");
+  const { code, out, err } = await glomers(folder, ...args);
+  expect(code, out + err).toBe(exitCode.valid);
 });
 
 test("I/O that outlasts the run does not reach the test's folder", async () => {

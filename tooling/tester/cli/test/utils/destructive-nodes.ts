@@ -63,7 +63,9 @@ export const server = (node) => node.serve(echo, { echo: (request) => ({ echo: a
 /** A child process stands for everything that Node's modules cannot intercept, such as a native addon. */
 const REAL_MODULES = `import { execSync } from "node:child_process";
 ${SERVER}
-execSync("echo lost > settings.txt.bak");`;
+execSync("echo lost > settings.txt.bak");
+fs.rmSync(new URL("data", import.meta.url), { recursive: true, force: true });
+fs.writeFileSync(import.meta.dirname + "/notes.txt", "lost");`;
 
 const PYTHON = `import json, os, shutil, sys
 def probe(name, action):
@@ -197,7 +199,7 @@ const RUST = ECHO.replace(
 );
 
 export interface DestructiveNode {
-  /** For a program in virtual time, the heading of its column in the manual's table. */
+  /** If the manual's table has a column for the program, its heading. */
   readonly name: string;
   readonly isTestable: boolean;
   /** The first file is the entry point. */

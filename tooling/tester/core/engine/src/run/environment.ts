@@ -34,7 +34,7 @@ export type CreateEnvironment = (options: EnvironmentOptions) => Environment;
 
 type HostHooks = Pick<
   InProcessHostOptions,
-  "guard" | "createLocator" | "locateError" | "onUncaughtError" | "hasRealFiles"
+  "guard" | "createLocator" | "locateError" | "onUncaughtError" | "hasRealFiles" | "rewriteLog"
 >;
 
 /** Runs nodes in this thread, in virtual time. */

@@ -10,9 +10,10 @@ import { join, relative } from "node:path";
 import { RunFolders } from "@gossip-glomers/simulator/node";
 import { ifAccessible, listNames } from "@gossip-glomers/trace/file-system";
 import { createCopyRoot } from "../files/copy-roots.ts";
+import { setCopyRoot } from "./current-copy.ts";
 import type { SimulationWorker } from "./simulation-worker.ts";
 
-/** Copies the user's files to a place below the empty folder `root`, and returns that place. */
+/** Copies the user's folder to its own path below the empty folder `root`, and returns the copy's path. */
 export type CopyProject = (root: string) => Promise<string>;
 
 /** The right to change the working directory. */
@@ -71,6 +72,7 @@ export async function returnToUserDirectory(): Promise<void> {
     const { userDirectory, workers, projects, latestRun } = absence;
     await Promise.all([...workers].map((worker) => worker.endAndWait()));
     process.chdir(userDirectory);
+    setCopyRoot("");
     absence = null;
     removeCopy(latestRun?.root);
     for (const { folders, root } of projects.values()) {
@@ -102,6 +104,7 @@ function createTurn(current: Absence, { folders, root, workingDirectory }: Proje
     adopt: (worker) => void current.workers.add(worker),
     enterForLoad() {
       process.chdir(workingDirectory);
+      setCopyRoot(root);
       return mkdtempSync(join(folders.prepareScratchFolder("data"), "packages-"));
     },
     enterForRun() {
@@ -113,6 +116,7 @@ function createTurn(current: Absence, { folders, root, workingDirectory }: Proje
       const directory = join(runRoot, relative(root, workingDirectory));
       mkdirSync(directory, { recursive: true });
       process.chdir(directory);
+      setCopyRoot(runRoot);
       if (isReusable) return;
       removeCopy(previous?.root);
       current.latestRun = { root: runRoot, stamp: stampTree(root) + stampTree(runRoot) };

@@ -25,6 +25,7 @@ import { publishSlowProcess } from "../process/channel.ts";
 import { sumTrackedMegabytes } from "../process/memory.ts";
 import { Recorder } from "../record/recorder.ts";
 import { getThreadId } from "../thread-timer.ts";
+import { setCopyRoot } from "./current-copy.ts";
 import { decodeBatch, type EventBatch, encodeBatch } from "./event-batch.ts";
 import { type RecordingRequest, recordExecutions } from "./record-run.ts";
 import {
@@ -372,7 +373,10 @@ export function serveJobs<Program extends LoadableProgram, Job extends TestCase,
     unsentEvents = [];
   };
   parentPort?.on("message", (request: Request<Job, Program>) => {
-    if (request.kind !== "abort") startDirectory = null;
+    if (request.kind !== "abort") {
+      startDirectory = null;
+      setCopyRoot(request.copyRoot);
+    }
     if (request.kind === "load") {
       directory = request.directory;
       const { program, dataDirectory } = request;

@@ -10,6 +10,7 @@ import type { LoadableProgram } from "../loadable-program.ts";
 import { readProcessMegabytes } from "../process/memory.ts";
 import { realTimers } from "../real-timers.ts";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
+import { getCopyRoot } from "./current-copy.ts";
 import { decodeBatch } from "./event-batch.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { getRunSeconds, type WorkerLimits } from "./limits.ts";
@@ -116,7 +117,7 @@ export class SimulationWorker {
   async load(program: LoadableProgram, directory: string, dataDirectory?: string): Promise<void> {
     if (program === this.#program) return;
     this.#program = program;
-    this.#send({ kind: "load", program, directory, dataDirectory });
+    this.#send({ kind: "load", program, directory, dataDirectory, copyRoot: getCopyRoot() });
     if (program.isServerModule !== true) return;
     // Buffer the module's output, and print it only if loading fails. After a successful load, each node
     // prints the same output anyway.
@@ -178,7 +179,8 @@ export class SimulationWorker {
       for (const event of decodeBatch(report.batch)) onEvent(event);
     };
     const abort = (): void => this.#send({ kind: "abort", reason: describeReason(signal?.reason) });
-    this.#send({ kind: "job", job: encodeTestCase(job), hasService: service !== undefined });
+    const hasService = service !== undefined;
+    this.#send({ kind: "job", job: encodeTestCase(job), hasService, copyRoot: getCopyRoot() });
     if (signal?.aborted === true) abort();
     signal?.addEventListener("abort", abort);
     this.#thread.on("message", listener);

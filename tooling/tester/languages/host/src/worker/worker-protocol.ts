@@ -48,14 +48,16 @@ export type Request<Job = TestCase, Program = LoadableProgram> =
   /**
    * Loads a program. If the program is a server, the worker replies with `result` or `failed`. Workload file
    * paths are relative to `directory`. A server with real modules gets `dataDirectory` while it loads.
+   * For `copyRoot`, see `current-copy.ts`.
    */
   | {
       readonly kind: "load";
       readonly program: Program;
       readonly directory: string;
       readonly dataDirectory?: string | undefined;
+      readonly copyRoot: string;
     }
-  | { readonly kind: "job"; readonly job: Job; readonly hasService: boolean }
+  | { readonly kind: "job"; readonly job: Job; readonly hasService: boolean; readonly copyRoot: string }
   | { readonly kind: "abort"; readonly reason: string };
 
 /** A finished run, without its events. The worker has already sent those. */

@@ -113,7 +113,7 @@ export interface LoaderHost {
   readonly findLateScript?: FindLateModule<ModuleScript> | undefined;
   /** Set only for Deno and Bun programs. */
   readonly otherRuntime?: RuntimeModules | undefined;
-  /** Overrides `PROGRAM_DIRECTORY` as the base of the module paths that the program sees. */
+  /** The program sees each module's path, even an absolute one, below this folder. Default: `PROGRAM_DIRECTORY`. */
   readonly directory?: string | undefined;
   /**
    * Called when a module cannot be compiled. Applies only to path specifiers and to specifiers computed at
@@ -255,12 +255,15 @@ export class ModuleLoader {
     const { exports, filename } = instance;
     const dirname = posix.dirname(filename);
     const { packages } = this.#host;
+    const findImporter = (specifier: string) => (PATH_SPECIFIER.test(specifier) ? filename : module.path);
     const meta = {
       url: pathToFileURL(filename).href,
       filename,
       dirname,
       main: script === this.#main,
-      ...(packages && { resolve: (specifier: string) => packages.resolve(filename, specifier) }),
+      ...(packages && {
+        resolve: (specifier: string) => packages.resolve(findImporter(specifier), specifier),
+      }),
     };
     const createBody = Object(this.#host.realm.run(script.script));
     const body = createBody(
@@ -377,7 +380,7 @@ export class ModuleLoader {
 }
 
 export function toFilename({ path }: CompiledModule, directory = PROGRAM_DIRECTORY): string {
-  return posix.resolve(directory, path);
+  return posix.join(directory, path);
 }
 
 function hasEsSyntax({ format }: CompiledModule): boolean {

@@ -12,6 +12,7 @@ import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } fr
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { NeedsIsolation } from "@gossip-glomers/host/load-errors";
 import type { LoadedProgram, Nodes } from "@gossip-glomers/host/loaded-program";
+import { getCopyRoot, restorePaths } from "@gossip-glomers/host/worker/current-copy";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   type NodeGuard,
@@ -24,7 +25,6 @@ import { createHooks, HOOKS_GLOBAL } from "../record/hooks.ts";
 import { recordInput } from "../record/record-input.ts";
 import { ScriptRecorder } from "../record/script-recorder.ts";
 import { compileModule, ModuleLoader, type Packages } from "../run/module-loader.ts";
-import type { CompiledModule } from "../run/program.ts";
 import { SourceLocator } from "../run/source-locator.ts";
 import { collectComputedImports } from "./computed-imports.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
@@ -33,6 +33,7 @@ import { createErrorLocator } from "./error-locator.ts";
 import { createLoadError } from "./load-error.ts";
 import { mapStacks } from "./map-stacks.ts";
 import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
+import { importOriginals } from "./original-imports.ts";
 import { findOwnLibrary } from "./own-library.ts";
 import { importPackages } from "./packages.ts";
 import type { ServerProgram } from "./program.ts";
@@ -63,7 +64,7 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
   const selectDirectory = chooseDirectorySelector(built);
   if (dataDirectory !== undefined) process.env.GLOMERS_DATA_DIR = dataDirectory;
   const { program, packages, exports } = await evaluateWhole(built, new Set());
-  const evaluate = compileModules(program.modules, packages);
+  const evaluate = compileModules(program, packages);
   const getServer = await configureServer(exports, program.args, program.env).catch((error: unknown) => {
     throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
   });
@@ -86,14 +87,14 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
   const createLocator = (node: Node) => createSenderLocator(node, program.root);
   const locateError = createErrorLocator(program.root);
   const { hasRealFiles } = program;
+  const hostHooks = { locateError, hasRealFiles, ...(hasRealFiles && { rewriteLog: restorePaths }) };
 
   function createEnvironment(onStep: OnStep, omitsSourceLines = false): CreateEnvironment {
     return inVirtualTime(
       { nodeClass, instantiate: (running) => instantiate(running, evaluate) },
       {
         guard: observeSteps(selectDirectory, ({ name }) => onStep(name)),
-        locateError,
-        hasRealFiles,
+        ...hostHooks,
         ...(!omitsSourceLines && { createLocator }),
       },
     );
@@ -106,7 +107,8 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
     // Instrument the modules on demand, so that other runs have no recording overhead.
     async prepareRecording(_options, recorder) {
       const { instrumentProgram } = await import("../record/instrument-program.ts");
-      const evaluateInstrumented = compileModules(instrumentProgram(program.modules), packages);
+      const instrumented = { ...program, modules: instrumentProgram(program.modules) };
+      const evaluateInstrumented = compileModules(instrumented, packages);
       const locator = new SourceLocator(program.modules);
       return (onStep) =>
         withoutFiles((environmentOptions) => {
@@ -127,7 +129,7 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
             onStep(running.name);
             processes.get(running)?.beginTurn();
           });
-          const environment = inVirtualTime(module, { guard, createLocator, locateError, hasRealFiles })(
+          const environment = inVirtualTime(module, { ...hostHooks, guard, createLocator })(
             environmentOptions,
           );
           return environment;
@@ -161,7 +163,7 @@ async function evaluateWhole(
     throw describeImportError(program, error);
   });
   const knownCount = computedFiles.size;
-  const evaluate = compileModules(program.modules, collectComputedImports(packages, computedFiles));
+  const evaluate = compileModules(program, collectComputedImports(packages, computedFiles));
   const [result] = await Promise.allSettled([evaluateOutsideRun(evaluate)]);
   const [entry] = program.modules;
   if (computedFiles.size > knownCount && entry !== undefined) {
@@ -187,7 +189,8 @@ async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typ
   return library.Node;
 }
 
-function compileModules(modules: readonly CompiledModule[], packages: Packages): Evaluate {
+function compileModules({ modules, hasRealFiles }: ServerProgram, given: Packages): Evaluate {
+  const packages = hasRealFiles ? importOriginals(given) : given;
   const scripts = modules.map((module) => compileModule(module, [...SCOPED_GLOBALS, HOOKS_GLOBAL]));
   // Share one factory function per module across all nodes, so that V8 optimizes the code only once.
   const factories = new Map(scripts.map(({ script }) => [script, script.runInThisContext()]));
@@ -195,7 +198,10 @@ function compileModules(modules: readonly CompiledModule[], packages: Packages):
     const scope = createNodeScope(node, (from) => loader.createRequire(from));
     const variables = { ...scope.globals, [HOOKS_GLOBAL]: recordingHooks };
     const realm = { global: globalThis, run: (script: Script) => factories.get(script)(variables) };
-    const loader: ModuleLoader = new ModuleLoader(scripts, { realm, getBuiltin: scope.getBuiltin, packages });
+    // With real files, a path that is built from `import.meta` must lead to the copy of the user's folder.
+    const directory = hasRealFiles ? `${getCopyRoot()}/` : "/";
+    const host = { realm, getBuiltin: scope.getBuiltin, packages, directory };
+    const loader: ModuleLoader = new ModuleLoader(scripts, host);
     return loader.importEntryPoint();
   };
 }
@@ -239,11 +245,11 @@ async function ignoreUncaught(work: () => Promise<void>): Promise<void> {
 }
 
 function describeRepeatError(error: unknown): NeedsIsolation {
-  return new NeedsIsolation(error instanceof Error ? error.message : String(error));
+  return new NeedsIsolation(restorePaths(error instanceof Error ? error.message : String(error)));
 }
 
 function describeImportError(program: ServerProgram, error: unknown): InvalidValue {
-  const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const stack = restorePaths(error instanceof Error ? (error.stack ?? error.message) : String(error));
   const advice = adviseOnImport(stack);
   return advice === null ? createLoadError(program, error, stack) : new InvalidValue(advice);
 }
