@@ -30,6 +30,8 @@ const MIN_BYTES_PER_OPERATION = 330;
 const MAX_BYTES_PER_TEXT_BYTE = 100;
 /** Memory reserved for the checker's search, which can use most of this even on a short history. */
 const MAX_SEARCH_BYTES = 1e9;
+/** Deflate cannot compress a text by more than this factor. */
+const MAX_GZIP_RATIO = 1032;
 /** The size of the largest file that Node's `readFile` accepts. */
 const MAX_FILE_BYTES = 2 ** 31 - 1;
 
@@ -52,8 +54,9 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
   if (isAbortedRun(path)) return { kind: folderBytes <= safeBytes ? "fits" : "uncertain", chunks: null };
   const trace = traceFile(path);
   const file = trace ?? findHistoryFile(path);
-  const hasKnownLength = !file.endsWith(".gz") && !isPipe(file);
-  if (hasKnownLength && folderBytes + statSync(file).size <= safeBytes) return { kind: "fits", chunks: null };
+  // Do not unpack a small file just to measure it, because a store may contain thousands.
+  const maxTextBytes = statSync(file).size * (file.endsWith(".gz") ? MAX_GZIP_RATIO : 1);
+  if (!isPipe(file) && folderBytes + maxTextBytes <= safeBytes) return { kind: "fits", chunks: null };
 
   // A trace is decoded into a single string, so it must fit Node's maximum string length.
   const readableBytes = trace === null ? MAX_FILE_BYTES : constants.MAX_STRING_LENGTH;
