@@ -237,6 +237,7 @@ describe("checking one run", () => {
         headline: expect.stringContaining("in_reply_to"),
         because: expect.stringContaining("msg_id"),
         maelstrom: { valid: false, note: "" },
+        busy: null,
       },
       measures: { "msgs/op": 0, "server messages": 0, "server bytes": 0, availability: 0 },
       workload: {

@@ -1,12 +1,12 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { readJudgedRun } from "@gossip-glomers/engine/stored";
-import { summarizeRun } from "@gossip-glomers/report";
+import type { RunProgress } from "@gossip-glomers/engine/data";
+import { readJudgedRun, readShrunkRun } from "@gossip-glomers/engine/stored";
+import { summarizeProgress, summarizeRun } from "@gossip-glomers/report";
 import type { ListedRun } from "@gossip-glomers/report/html";
 import { measureRun } from "@gossip-glomers/runner/memory/admit-run";
 import { findCurrentRun } from "@gossip-glomers/runner/store/find-runs";
 import { readStoredSummary } from "@gossip-glomers/runner/store/page-file";
-import { readShrunkRun } from "@gossip-glomers/runner/store/shrunk-run";
 import { readBytes } from "@gossip-glomers/trace/file-system";
 import { disk, findRuns } from "@gossip-glomers/trace/store";
 
@@ -70,7 +70,7 @@ export class RunIndex {
     if (cached?.version === FINISHED && cached.status !== UNCHECKED) return cached.status;
     const version = readVersion(directory);
     const progress = version === FINISHED ? null : readProgress(directory, this.#store);
-    if (progress !== null) return progress;
+    if (progress !== null) return summarizeProgress(progress);
     let status = cached?.version === version ? cached.status : (readStoredSummary(directory) ?? UNCHECKED);
     if (status === UNCHECKED && mayCheck) status = await checkRun(directory);
     this.#cache.set(directory, { version, status });
@@ -91,25 +91,23 @@ async function checkRun(directory: string): Promise<RunStatus> {
   if ((await measureRun(directory)).kind !== "fits")
     return { outcome: "unreadable", headline: "The run is too large to check here. Use glomers check." };
   try {
-    return summarizeRun(readJudgedRun(directory, disk), readShrunkRun(directory));
+    return summarizeRun(readJudgedRun(directory, disk), readShrunkRun(directory, disk));
   } catch (error) {
     return { outcome: "unreadable", headline: error instanceof Error ? error.message : String(error) };
   }
 }
 
 /** Returns null unless the run is in progress. */
-function readProgress(directory: string, store: string): RunStatus | null {
+export function readProgress(directory: string, store: string): RunProgress | null {
   const history = join(directory, "history.edn");
   const isRunning =
     findCurrentRun(store) === realpathSync(directory) &&
+    readVersion(directory) !== FINISHED &&
     existsSync(history) &&
     Date.now() - statSync(history).mtimeMs <= MAX_SILENCE_MS;
   if (!isRunning) return null;
   const elapsedNs = [...readTail(history, EXCERPT_BYTES).matchAll(/:time (\d+)/g)].at(-1)?.[1];
-  return {
-    outcome: "running",
-    headline: elapsedNs === undefined ? "" : `${(Number(elapsedNs) / 1e9).toFixed(0)} s`,
-  };
+  return { elapsed: elapsedNs === undefined ? null : Number(elapsedNs) };
 }
 
 /** A run's name is `<workload>/<timestamp>`. */

@@ -3,7 +3,7 @@ import { request, type Server } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { renderRunRows } from "@gossip-glomers/report/html";
+import { readSummary, renderRunRows } from "@gossip-glomers/report/html";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createStoreServer } from "./server.ts";
@@ -142,6 +142,19 @@ it("does not serve a page that was written while Maelstrom was still running", a
     const { status, text } = await sendRequest(path);
     expect([status, text.includes("written too early")]).toEqual([200, false]);
   }
+});
+
+it("the row and the page of a run in progress both say that it is running", async () => {
+  const run = join(root, "store/echo/in-progress");
+  cpSync(STORED, run, { recursive: true });
+  rmSync(join(run, "results.edn"));
+  symlinkSync(run, join(root, "store/current"));
+  const summary = readSummary((await sendRequest("/run/echo/in-progress")).text);
+  expect(summary).toMatchObject({ outcome: "running", headline: expect.stringMatching(/at \d+ s\.$/) });
+  expect((await sendRequest("/rows")).text).toContain(`>running</td><td>${summary?.headline}</td>`);
+
+  cpSync(join(STORED, "results.edn"), join(run, "results.edn"));
+  expect(readSummary((await sendRequest("/run/echo/in-progress")).text)?.outcome).toBe("valid");
 });
 
 it.each([

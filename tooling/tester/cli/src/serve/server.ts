@@ -14,7 +14,7 @@ import { PAGE_FILE, readStoredSummary } from "@gossip-glomers/runner/store/page-
 import { renderRunPage } from "@gossip-glomers/runner/store/write-page";
 import { disk } from "@gossip-glomers/trace/store";
 import { isAllowedHost, respond } from "./http.ts";
-import { RunIndex } from "./run-index.ts";
+import { RunIndex, readProgress } from "./run-index.ts";
 
 export interface StoreServerConfig {
   /** The store's absolute path. */
@@ -44,7 +44,7 @@ export function createStoreServer({ store, displayName, allowedHosts }: StoreSer
       const encodedName = /^\/run\/(.+?)\/?$/s.exec(path)?.[1];
       const directory = encodedName === undefined ? null : runs.find(decodeURIComponent(encodedName));
       if (directory === null) return respond(response, 404, "Run not found.");
-      respond(response, 200, await loadPage(directory));
+      respond(response, 200, await loadPage(directory, store));
     } catch (error) {
       const status = error instanceof URIError ? 400 : 500;
       respond(response, status, error instanceof Error ? error.message : String(error));
@@ -53,7 +53,9 @@ export function createStoreServer({ store, displayName, allowedHosts }: StoreSer
 }
 
 /** Returns the stored page, or renders one. A symbolic link is ignored, as it may lead out of the store. */
-async function loadPage(directory: string): Promise<string> {
+async function loadPage(directory: string, store: string): Promise<string> {
+  const progress = readProgress(directory, store);
+  if (progress !== null) return renderRunPage(directory, { ...readJudgedRun(directory, disk), progress });
   const path = join(directory, PAGE_FILE);
   const isStored = existsSync(path) && lstatSync(path).isFile();
   const render = (): string => renderRunPage(directory, readJudgedRun(directory, disk));

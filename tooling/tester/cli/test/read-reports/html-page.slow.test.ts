@@ -24,7 +24,7 @@ import {
 } from "@gossip-glomers/engine/stored";
 import { unreplicatedNodes } from "@gossip-glomers/engine/testing";
 import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
-import { buildPageData, buildShrunkPage } from "@gossip-glomers/report";
+import { buildPageData } from "@gossip-glomers/report";
 import { readTitle, renderPage } from "@gossip-glomers/report/html";
 import { describeExecution } from "@gossip-glomers/report/terminal";
 import { writeCodeFile } from "@gossip-glomers/runner/store/code-file";
@@ -589,7 +589,7 @@ describe.runIf(hasBrowser)("the page", () => {
 
   it("links only the original run's times to the timeline, and not a shrunk run's", async () => {
     const judged = await runUniqueIds(3);
-    const data = { ...buildPageData(judged), shrunk: buildShrunkPage(judged, null) };
+    const data = buildPageData(judged, { shrunk: judged });
     await open(savePage(renderPage(data, gzipSync(printTrace(judged)))));
     expect(await page.locator("#shrunk .time").count()).toBeGreaterThan(0);
     expect(await page.locator("#shrunk button.time").count()).toBe(0);
@@ -692,7 +692,7 @@ describe.runIf(hasBrowser)("the page", () => {
       node.serve(broadcast, { topology: () => {}, broadcast: () => {}, read: () => ({ messages: [value] }) });
     };
     const judged = await runServer(server, "-w broadcast --node-count 1 --rate 1 --time-limit 1");
-    const data = { ...buildPageData(judged), shrunk: buildShrunkPage(judged, null) };
+    const data = buildPageData(judged, { shrunk: judged });
     const html = renderPage(data, gzipSync(printTrace(judged)));
     expect(html.includes(value)).toBe(false);
     await open(savePage(html));

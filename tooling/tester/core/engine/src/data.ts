@@ -21,6 +21,7 @@ export { MessageCounter } from "./run/message-counter.ts";
 export type {
   JudgedRun,
   RunOutcome,
+  RunProgress,
   RunResult,
   UnexplainedOutcome,
   UnexplainedResult,

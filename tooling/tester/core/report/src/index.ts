@@ -9,13 +9,14 @@ export { annotateExecutions, planRecording } from "./code/recording.ts";
 export { findMarkedMisuse, listShownExecutions } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";
-export { buildPageData, buildShrunkPage } from "./summary/build-page-data.ts";
+export { buildPageData } from "./summary/build-page-data.ts";
 export {
   decideOutcome,
   findReason,
   listBriefFindings,
   listFindings,
   type RunSummary,
+  summarizeProgress,
   summarizeRun,
 } from "./summary/run-summary.ts";
 export { describeCloseVerdict } from "./terminal/challenge-verdict.ts";

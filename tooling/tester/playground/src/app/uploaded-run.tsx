@@ -97,7 +97,7 @@ function RunMenu({ files, paths, selectedPath, onSelect }: RunMenuProps): JSX.El
     () => paths.map((path) => ({ path, verdict: readStoredVerdict(path, files) })),
     [paths],
   );
-  const invalidCount = runs.filter(({ verdict }) => verdict === "invalid").length;
+  const failedCount = runs.filter(({ verdict }) => verdict === "invalid" || verdict === "failed").length;
   return (
     <>
       <label>
@@ -110,9 +110,9 @@ function RunMenu({ files, paths, selectedPath, onSelect }: RunMenuProps): JSX.El
           ))}
         </select>
       </label>
-      {runs.length > 1 && invalidCount > 0 && (
+      {runs.length > 1 && failedCount > 0 && (
         <span class="bad">
-          {invalidCount} of {runs.length} runs failed
+          {failedCount} of {runs.length} runs failed
         </span>
       )}
     </>

@@ -1,4 +1,5 @@
 /** Finds the runs among uploaded files. */
+import { readStoredPart, SHRUNK_FOLDER } from "@gossip-glomers/engine/stored";
 import {
   createMemoryFiles,
   isAbortedRun,
@@ -17,7 +18,12 @@ export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
 export function listRuns(files: UploadedFiles): readonly string[] {
   const fileSystem = createMemoryFiles(files);
   const paths = [...files.keys()];
-  const runFolders = [...new Set(paths.map(getDirName))].filter((folder) => isRun(folder, fileSystem));
+  // A shrunk run appears on the page of its original.
+  const isShrunkVersion = (folder: string): boolean =>
+    getBaseName(folder) === SHRUNK_FOLDER && isRun(getDirName(folder), fileSystem);
+  const runFolders = [...new Set(paths.map(getDirName))].filter(
+    (folder) => isRun(folder, fileSystem) && !isShrunkVersion(folder),
+  );
   const abortedFolders = runFolders.filter((folder) => isAbortedRun(folder, fileSystem));
   const historyFiles =
     abortedFolders.length < runFolders.length
@@ -53,7 +59,7 @@ function getDirName(path: string): string {
   return path.slice(0, Math.max(path.lastIndexOf("/"), 0));
 }
 
-type StoredVerdict = "valid" | "invalid" | "unknown";
+type StoredVerdict = "valid" | "invalid" | "unknown" | "failed";
 
 const VERDICT_BY_EDN: ReadonlyMap<string, StoredVerdict> = new Map([
   ["true", "valid"],
@@ -66,6 +72,7 @@ const VERDICT_TAIL_BYTES = 100;
 
 /** Returns the verdict that a run got when it was made, or undefined if it has no results. */
 export function readStoredVerdict(runPath: string, files: UploadedFiles): StoredVerdict | undefined {
+  if (readStoredPart(runPath, createMemoryFiles(files))?.finding) return "failed";
   const tail = files.get(`${runPath}/results.edn`)?.subarray(-VERDICT_TAIL_BYTES);
   const [, valid = ""] = /:valid\? :?(\w+)\}\s*$/.exec(new TextDecoder().decode(tail)) ?? [];
   return VERDICT_BY_EDN.get(valid);

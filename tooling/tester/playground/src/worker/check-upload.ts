@@ -6,25 +6,30 @@ import {
   NO_OVERRIDES,
   parseRunCode,
   printTrace,
+  readShrunkRun,
+  SHRUNK_FOLDER,
   toJudgedRun,
   UnknownWorkloadError,
   WRONG_WORKLOAD_ADVICE,
 } from "@gossip-glomers/engine/stored";
-import { buildPageData, withRecording } from "@gossip-glomers/report";
+import { buildPageData } from "@gossip-glomers/report";
 import { createStoppedRun, type RunResponse } from "@gossip-glomers/report/play";
 import { createMemoryFiles, StoreError } from "@gossip-glomers/trace";
 import type { CheckRequest } from "./messages.ts";
 
 export function checkUpload({ files, path, workload }: CheckRequest): RunResponse {
+  const fileSystem = createMemoryFiles(files);
+  const readCode = (folder: string) =>
+    parseRunCode(new TextDecoder().decode(files.get(`${folder}/${CODE_FILE}`)));
   try {
-    const checked = checkRun(path, { ...NO_OVERRIDES, workload }, createMemoryFiles(files));
-    const judged = toJudgedRun(checked);
-    const page = buildPageData(judged);
-    const code = parseRunCode(new TextDecoder().decode(files.get(`${path}/${CODE_FILE}`)));
+    const judged = toJudgedRun(checkRun(path, { ...NO_OVERRIDES, workload }, fileSystem));
     return {
       kind: "finished",
-      data:
-        code === null ? page : { ...page, code, findings: withRecording(page.findings, code, judged.run) },
+      data: buildPageData(judged, {
+        code: readCode(path),
+        shrunk: readShrunkRun(path, fileSystem),
+        shrunkCode: readCode(`${path}/${SHRUNK_FOLDER}`),
+      }),
       trace: printTrace(judged),
       stepLines: {},
       limits: [],

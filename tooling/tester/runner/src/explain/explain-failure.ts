@@ -15,13 +15,14 @@
  * Each step skips a run that does not need it, such as a run in real time. A valid run gets only what its
  * warnings cite. An interruption ends the reruns, but the run is still stored and returned.
  */
+
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { SHRUNK_FOLDER } from "@gossip-glomers/engine/stored";
 import type { ShrunkRun } from "@gossip-glomers/report/terminal";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { readRecordedCode } from "../store/code-file.ts";
-import { SHRUNK_FOLDER } from "../store/shrunk-run.ts";
 import { withExperiments } from "./experiments.ts";
 import { excuseRealIo } from "./real-io.ts";
 import { saveCode } from "./save-code.ts";

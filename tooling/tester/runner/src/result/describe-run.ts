@@ -1,9 +1,11 @@
 /** Turns a run into its result. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { collectRunMetrics, type Metrics } from "@gossip-glomers/challenges";
 import { getStatus } from "@gossip-glomers/engine";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
+import { summarizeRun } from "@gossip-glomers/report";
 import {
   describeMessage,
   listRunFindings,
@@ -34,9 +36,11 @@ export function describeRun(
   const findings = [...listRunFindings(outcome, resolve, code, shrunk)];
   const caveat = describeRealModulesCaveat(run);
   if (caveat !== null) findings.push({ ...describeMessage(REAL_MODULES_KIND, caveat), severity: "warning" });
+  const busy = outcome.kind === "judged" ? summarizeRun(outcome.judged).busy : undefined;
   return {
     status: getStatus(outcome),
     findings,
+    ...(busy !== undefined && { busy }),
     page: hasPage ? displayPath(join(folder, PAGE_FILE), directory) : null,
     store: folder === null ? null : displayPath(folder, directory),
     again,

@@ -12,13 +12,14 @@ export interface Result extends Omit<TestResult, "name" | "verdict" | "measures"
 /** Returns the result as `--json` and `--junit` show it. */
 export function toTestResult(
   name: string,
-  { status, findings, page, store, again }: Result,
+  { status, findings, busy, page, store, again }: Result,
   metrics: Metrics,
 ): TestResult {
   return {
     name,
     verdict: toVerdict(status),
     findings,
+    ...(busy !== undefined && { busy }),
     page,
     store,
     again,

@@ -4,8 +4,14 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
-import { hasFormerDefaults, printTrace, readStoredPart } from "@gossip-glomers/engine/stored";
-import { buildPageData, buildShrunkPage, withRecording } from "@gossip-glomers/report";
+import {
+  hasFormerDefaults,
+  printTrace,
+  readShrunkRun,
+  readStoredPart,
+  SHRUNK_FOLDER,
+} from "@gossip-glomers/engine/stored";
+import { buildPageData } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
 import { writeAtomically } from "@gossip-glomers/trace/file-system";
 import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/trace/store";
@@ -15,30 +21,23 @@ import { toBrowserUrl } from "./browser-url.ts";
 import { readCaveatFile } from "./caveat-file.ts";
 import { readRecordedCode } from "./code-file.ts";
 import { PAGE_FILE } from "./page-file.ts";
-import { readShrunkRun, SHRUNK_FOLDER } from "./shrunk-run.ts";
 
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
 const MAX_TRACE_BYTES = 150_000_000;
 
 /** @param runPath - the run's folder, or a history file */
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
-  const debugCommand = debugCommandFor(runPath, judged);
-  const code = readRecordedCode(runPath);
   const caveat = readCaveatFile(runPath);
-  const shrunk = readShrunkRun(runPath);
+  const shrunk = readShrunkRun(runPath, disk);
   const shrunkFolder = join(runPath, SHRUNK_FOLDER);
   const withPart = { ...withCurrentCommand(runPath, judged), part: readStoredPart(runPath, disk) };
-  const page = buildPageData(withPart, debugCommand, shrunk);
-  const data = {
-    ...page,
-    findings: withRecording(page.findings, code, judged.run),
-    ...(code !== null && { code }),
-    ...(caveat !== null && { caveat }),
-    ...(shrunk !== null && {
-      shrunk: buildShrunkPage(withCurrentCommand(shrunkFolder, shrunk), readRecordedCode(shrunkFolder)),
-    }),
-  };
-  return renderPage(data, loadGzippedTrace(runPath, judged));
+  const data = buildPageData(withPart, {
+    debugCommand: debugCommandFor(runPath, judged),
+    code: readRecordedCode(runPath),
+    shrunk: shrunk && withCurrentCommand(shrunkFolder, shrunk),
+    shrunkCode: readRecordedCode(shrunkFolder),
+  });
+  return renderPage(caveat === null ? data : { ...data, caveat }, loadGzippedTrace(runPath, judged));
 }
 
 /**

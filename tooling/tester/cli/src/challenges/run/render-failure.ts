@@ -107,9 +107,10 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
   // Use the shrunk run only when reporting the first finding, because we shrink no other finding.
   const shrunk = !isVerbose && finding === judged.findings[0] ? failure.shrunk : null;
   const findings = listBriefFindings(graded, shrunk?.judged ?? null);
-  const { headline, because } = (finding && findings[0]?.story) ?? summarizeRun(graded);
+  const summary = summarizeRun(graded);
+  const { headline, because } = (finding && findings[0]?.story) ?? summary;
   const lead = { headline, because };
-  const stored = { ...failure, shrunk, page, finding, findings, lead };
+  const stored = { ...failure, shrunk, page, finding, findings, lead, busy: summary.busy };
   const { text, reminder } = (isVerbose ? renderInFull : renderBriefly)(judged, stored, presentation);
   // The verbose report already prints the date.
   const wallClockDay = isVerbose ? undefined : judged.wallClockDay;
@@ -182,6 +183,8 @@ interface StoredFailure extends Failure {
   /** The findings for the brief report. */
   readonly findings: readonly Finding[];
   readonly lead: Headline;
+  /** See `RunSummary`. */
+  readonly busy: string | undefined;
 }
 
 type RenderedReport = Required<Pick<Report, "text" | "reminder">>;
@@ -201,8 +204,7 @@ function renderBriefly(
     style,
     findEarlierRace(failure),
   );
-  // Omit the busy-machine note for a requirement violation, which CPU load cannot cause.
-  const busyNote = failure.verdict.violation === null ? renderBusyNote(judged, style) : [];
+  const busyNote = renderBusyNote(failure.busy, style);
   const lead = [...busyNote, headline, ...listFiguresBesideRace(failure, presentation)].join("\n");
   // Code is recorded only for a requirement violation or the first finding.
   const code = isFirst || (finding !== null && hasExecution(finding)) ? readRecordedCode(folder) : null;

@@ -15,7 +15,8 @@ export interface LoadFacts {
   readonly header: TraceHeader;
   readonly valid: Validity;
   readonly run: Run;
-  readonly findings: readonly Pick<Finding, "kind" | "traits">[];
+  /** Called only for a slow run, because explaining a run takes longer than checking it. */
+  readonly listFindings: () => readonly Pick<Finding, "kind" | "traits">[];
   /** Null if CPU load was not measured. */
   readonly machineLoad: MachineLoad | null;
   /** Describes CPU starvation that could explain the run's problems, or null if there was none. */
@@ -34,7 +35,7 @@ const MAX_HOPS_PER_REQUEST = 10;
  * problem.
  */
 export function diagnoseOverload(facts: LoadFacts): readonly Phrase[] {
-  const { symptoms, valid, findings, machineLoad } = facts;
+  const { symptoms, valid, listFindings, machineLoad } = facts;
   const saturation = explainSaturation(facts);
   if (symptoms !== null) {
     return [
@@ -44,7 +45,7 @@ export function diagnoseOverload(facts: LoadFacts): readonly Phrase[] {
     ];
   }
   if (saturation === null || valid === false) return [];
-  if (findings.some((finding) => getTraits(finding).explainsWait)) return [];
+  if (listFindings().some((finding) => getTraits(finding).explainsWait)) return [];
   // Slow nodes and a slow machine look the same in a trace.
   return [
     saturation,

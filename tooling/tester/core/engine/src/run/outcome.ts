@@ -98,16 +98,33 @@ export interface RunResult {
   readonly workloadFile?: string | null;
 }
 
+/** How far a run that is still in progress has come. */
+export interface RunProgress {
+  /** The time of its latest operation, or null if it has stored none. */
+  readonly elapsed: Nanoseconds | null;
+}
+
 /** The part of a result that live and stored runs have in common. */
 export interface JudgedRun
   extends Pick<
     RunResult,
-    "header" | "run" | "valid" | "results" | "findings" | "countServerBytes" | "workloadFile"
+    | "header"
+    | "run"
+    | "valid"
+    | "results"
+    | "listAnomalies"
+    | "findings"
+    | "countServerBytes"
+    | "workloadFile"
   > {
   /** The command line that repeats it, if it is known. */
   readonly again: string | null;
   /** See `RunResult`. */
   readonly interrupted?: string | null;
+  /** Set if Maelstrom ended before it stored a history. */
+  readonly isAborted?: boolean;
+  /** Set if the run is still in progress. */
+  readonly progress?: RunProgress;
   /** The challenge part that did not pass because of this run. */
   readonly part?: StoredPart | null;
   /** Set if these results replace the stored ones, for example because the run was checked with other options. */

@@ -9,7 +9,7 @@ export { type CheckedRun, checkRun, isAboutRun, type Latencies, summarizeLatenci
 export { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
 export type { Difference } from "./compare-results.ts";
 export { InapplicableOptionError } from "./inapplicable-options.ts";
-export { printTrace, readJudgedRun, toJudgedRun } from "./judged-run.ts";
+export { printTrace, readJudgedRun, readShrunkRun, SHRUNK_FOLDER, toJudgedRun } from "./judged-run.ts";
 export {
   hasFormerDefaults,
   type RecordedOptions,

@@ -1,10 +1,20 @@
 /** Converts a checked run to the input of the HTML report. */
 
-import { type Files, lazily, type TraceHeader, traceHeaderLine, traceLine } from "@gossip-glomers/trace";
+import {
+  type Files,
+  joinPath,
+  lazily,
+  type TraceHeader,
+  traceHeaderLine,
+  traceLine,
+} from "@gossip-glomers/trace";
 import type { JudgedRun } from "../run/outcome.ts";
 import type { Workload } from "../workloads/workload.ts";
 import { type CheckedRun, checkRun, isAboutRun } from "./check-run.ts";
 import { NO_OVERRIDES } from "./check-settings.ts";
+
+/** The subfolder of a run that contains its shrunk version. */
+export const SHRUNK_FOLDER = "shrunk";
 
 /**
  * Checks a stored run with its recorded settings.
@@ -15,6 +25,17 @@ import { NO_OVERRIDES } from "./check-settings.ts";
  */
 export function readJudgedRun(directory: string, files: Files, workload: Workload | null = null): JudgedRun {
   return toJudgedRun(checkRun(directory, { ...NO_OVERRIDES, workload }, files));
+}
+
+/** Returns null if the run has no shrunk version. */
+export function readShrunkRun(directory: string, files: Files): JudgedRun | null {
+  const folder = joinPath(directory, SHRUNK_FOLDER);
+  try {
+    return files.list(folder) === null ? null : readJudgedRun(folder, files);
+  } catch {
+    // An unreadable shrunk run must not break the original run's report.
+    return null;
+  }
 }
 
 export function toJudgedRun(checked: CheckedRun): JudgedRun {
@@ -32,7 +53,9 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     run,
     valid,
     results,
+    listAnomalies: checked.listAnomalies,
     countServerBytes,
+    isAborted: checked.isAborted,
     get findings() {
       return getFindings();
     },

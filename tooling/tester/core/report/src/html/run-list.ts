@@ -7,9 +7,7 @@ export interface ListedRun {
   /** The run's folder, relative to the store: `broadcast/20261218T174613.357Z`. */
   readonly name: string;
   /** An `unchecked` run is checked once its row is on screen. */
-  readonly status:
-    | RunSummary
-    | { readonly outcome: "running" | "unchecked" | "unreadable"; readonly headline: string };
+  readonly status: RunSummary | { readonly outcome: "unchecked" | "unreadable"; readonly headline: string };
 }
 
 const OUTCOME_CLASSES = {

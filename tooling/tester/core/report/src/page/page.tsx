@@ -114,6 +114,7 @@ export function Page(props: Props): JSX.Element {
       </header>
       <section ref={firstScreen}>
         <Verdict outcome={summary.outcome} failureLabel={missedLimit?.label ?? summary.part} />
+        {summary.busy !== undefined && <p class="because">{summary.busy}</p>}
         {summary.maelstrom?.note && <p class="because">{summary.maelstrom.note}</p>}
         {data.caveat !== undefined && <p class="because">{data.caveat}</p>}
         {data.shrunk !== undefined && opensWithShrunkRun ? (
@@ -270,13 +271,20 @@ function pickDefaultSample(samples: readonly SampleValue[], run: Run | null): st
   return samples.find(({ name }) => name === wanted)?.value.toString() ?? null;
 }
 
-const OUTCOME_LABELS = { valid: "Valid", invalid: "Invalid", failed: "Failed", unknown: "Unknown" };
+const OUTCOME_LABELS = {
+  valid: "Valid",
+  invalid: "Invalid",
+  failed: "Failed",
+  unknown: "Unknown",
+  running: "Running",
+};
 
 function Verdict({
   outcome,
   failureLabel,
 }: Pick<PageData["summary"], "outcome"> & { readonly failureLabel: string | null }) {
   if (failureLabel !== null) return <p class="verdict bad">{failureLabel}</p>;
+  if (outcome === "running") return <p class="verdict">{OUTCOME_LABELS.running}</p>;
   return <p class={`verdict ${outcome === "valid" ? "good" : "bad"}`}>{OUTCOME_LABELS[outcome]}</p>;
 }
 

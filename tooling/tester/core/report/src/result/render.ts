@@ -126,9 +126,9 @@ function describeFinding({ headline, cause, steps, quotes }: ResultFinding): str
   return [`${headline} ${cause}`.trim(), ...evidence].join("\n");
 }
 
-function describeRun({ condition, program, page, again }: ReportedTest): string {
+function describeRun({ busy, condition, program, page, again }: ReportedTest): string {
   const name = program && [program.name, ...program.args].join(" ");
-  return listAttributes({ "To pass": condition?.text, Program: name, Page: page, Again: again })
+  return listAttributes({ Busy: busy, "To pass": condition?.text, Program: name, Page: page, Again: again })
     .map(([label, value]) => `${label}: ${value}`)
     .join("\n");
 }

@@ -44,6 +44,8 @@ export interface TestResult {
   readonly verdict: ResultVerdict;
   /** The most important one comes first. */
   readonly findings: readonly ResultFinding[];
+  /** See `RunSummary`. */
+  readonly busy?: string;
   /** The path of the HTML report. */
   readonly page: string | null;
   /** The run's folder. */

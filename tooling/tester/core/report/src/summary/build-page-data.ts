@@ -40,15 +40,18 @@ import { listFindings, summarizeRun } from "./run-summary.ts";
 const DEBUG_NOTE =
   "This runs a single node, sends it the same messages again, and stops before the messages that led to the failure.";
 
-/**
- * @param debugCommand - the command that runs the faulty node under a debugger
- * @param shrunk - see `summarizeRun`
- */
-export function buildPageData(
-  judged: JudgedRun,
-  debugCommand: string | null = null,
-  shrunk: JudgedRun | null = null,
-): PageData {
+/** What a run's folder adds to the run. */
+interface PageExtras {
+  /** The command that runs the faulty node under a debugger. */
+  readonly debugCommand?: string | null;
+  readonly code?: RunCode | null;
+  /** See `summarizeRun`. */
+  readonly shrunk?: JudgedRun | null;
+  readonly shrunkCode?: RunCode | null;
+}
+
+export function buildPageData(judged: JudgedRun, extras: PageExtras = {}): PageData {
+  const { debugCommand = null, code = null, shrunk = null, shrunkCode = null } = extras;
   const { header, run, valid, again } = judged;
   const { workload, nodes, clock, seed } = header;
   const partitions = findPartitions(run, nodes).map((partition) => ({
@@ -56,6 +59,8 @@ export function buildPageData(
     to: partition.to,
     ...summarizePartition(partition.grudge, nodes),
   }));
+  // Copy each finding to evaluate its getters, so that it can be posted to another thread.
+  const findings = preferWholeRun(run, listFindings(judged), "screen").map((finding) => ({ ...finding }));
   return {
     workload,
     nodes,
@@ -65,19 +70,20 @@ export function buildPageData(
     valid,
     summary: summarizeRun(judged, shrunk),
     ...(run.isUntimed && { isUntimed: true }),
-    // Copy each finding to evaluate its getters, so that it can be posted to another thread.
-    findings: preferWholeRun(run, listFindings(judged), "screen").map((finding) => ({ ...finding })),
+    findings: withRecording(findings, code, run),
     partitions,
     kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
     metrics: buildMetrics(judged),
     logs: listUntimedLogs(judged),
     replay: again === null ? null : { command: again, note: REPLAY_NOTES[clock] },
     debug: debugCommand === null ? null : { command: debugCommand, note: DEBUG_NOTE },
+    ...(code !== null && { code }),
+    ...(shrunk !== null && { shrunk: buildShrunkPage(shrunk, shrunkCode) }),
   };
 }
 
 /** Builds the page data for a shrunk run, keeping only the first case of the first finding. */
-export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): ShrunkPage {
+function buildShrunkPage(judged: JudgedRun, code: RunCode | null): ShrunkPage {
   const data = buildPageData(judged);
   const findings = judged.findings
     .slice(0, 1)

@@ -1,7 +1,7 @@
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { buildTraceHeader, parseTestArguments } from "@gossip-glomers/engine";
 import { TraceBuilder } from "@gossip-glomers/engine/testing";
-import { type Operation, runOfHistory } from "@gossip-glomers/trace";
+import { type MachineLoad, type Operation, runOfHistory } from "@gossip-glomers/trace";
 import { expect, it } from "vitest";
 import { explainOverload, explainSlowStart, type MeasuredRun } from "./overload.ts";
 
@@ -21,18 +21,21 @@ function invoke(count: number, time: number): readonly Operation[] {
  */
 function createRun(
   operations: number,
-  overrides: Partial<MeasuredRun> = {},
+  {
+    machineLoad = null,
+    ...overrides
+  }: Partial<MeasuredRun> & { readonly machineLoad?: MachineLoad | null } = {},
   target = "--bin any",
 ): MeasuredRun {
   const options = `${target} -w broadcast --node-count 5 --time-limit 10 --rate 100 --recovery 3`;
+  const run = overrides.run ?? runOfHistory([...invoke(operations, 0), ...invoke(5, 20e9)]);
   return {
     header: buildTraceHeader(parseTestArguments(options.split(" ")), 7),
     valid: true,
     results: {},
-    run: runOfHistory([...invoke(operations, 0), ...invoke(5, 20e9)]),
-    machineLoad: null,
     listAnomalies: () => [],
     ...overrides,
+    run: { ...run, machineLoad },
   };
 }
 

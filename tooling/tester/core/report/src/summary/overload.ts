@@ -11,22 +11,45 @@ import {
   type Wait,
   withoutTargets,
 } from "@gossip-glomers/challenges";
-import { diagnoseOverload, diagnoseSlowStart, type Finding, type Phrase } from "@gossip-glomers/diagnostics";
-import { describeSuspension, type MachineLoad, type RunResult } from "@gossip-glomers/engine/data";
-import type { Latencies } from "@gossip-glomers/engine/stored";
+import {
+  diagnoseOverload,
+  diagnoseSlowStart,
+  type Finding,
+  type Phrase,
+  render,
+} from "@gossip-glomers/diagnostics";
+import {
+  describeSuspension,
+  type JudgedRun,
+  type MachineLoad,
+  type RunResult,
+} from "@gossip-glomers/engine/data";
+import { type Latencies, summarizeLatencies } from "@gossip-glomers/engine/stored";
 
 export interface MeasuredRun
-  extends Pick<RunResult, "header" | "valid" | "results" | "run" | "machineLoad" | "listAnomalies"> {
+  extends Pick<RunResult, "header" | "valid" | "results" | "run" | "listAnomalies"> {
   readonly findings?: readonly Pick<Finding, "kind" | "traits">[];
 }
 
+/** Returns null unless a busy machine or slow nodes may have affected the run. */
+export function describeBusyRun(judged: JudgedRun): string | null {
+  const { header, run, interrupted = null, part } = judged;
+  if (header.clock === "virtual" || run.isUntimed) return null;
+  // A run that was cut short misses its rate anyway, and load cannot make a node break a rule of its part.
+  if (interrupted !== null || judged.isAborted || part?.finding?.kind === "disqualified") return null;
+  const explanation = explainOverload(judged, summarizeLatencies(run));
+  return explanation.length === 0 ? null : render(explanation);
+}
+
 export function explainOverload(measured: MeasuredRun, clientLatencies: Latencies | null): readonly Phrase[] {
-  const { header, valid, run, machineLoad, findings = [] } = measured;
+  const { header, valid, run } = measured;
+  const { machineLoad } = run;
   // A suspension looks like load, but has a finding of its own.
   if (valid === "unknown" && describeSuspension(machineLoad) !== null) return [];
   const wait = findExcusingWait(measured);
   const symptoms = wait === null ? null : describeWait(wait);
-  return diagnoseOverload({ header, valid, run, findings, machineLoad, symptoms, clientLatencies });
+  const listFindings = () => measured.findings ?? [];
+  return diagnoseOverload({ header, valid, run, listFindings, machineLoad, symptoms, clientLatencies });
 }
 
 export function explainSlowStart(machineLoad: MachineLoad | null): readonly Phrase[] {
@@ -35,7 +58,8 @@ export function explainSlowStart(machineLoad: MachineLoad | null): readonly Phra
 }
 
 function findExcusingWait(measured: MeasuredRun): Wait | null {
-  const { header, valid, results, machineLoad } = measured;
+  const { header, valid, results } = measured;
+  const { machineLoad } = measured.run;
   if (machineLoad === null) return null;
   const metrics = readReportedMetrics(results);
   const parts = valid === true ? matchParts(header).map(withoutTargets) : [];

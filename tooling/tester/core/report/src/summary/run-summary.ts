@@ -16,22 +16,30 @@ import {
   hasNodeExited,
   hasUnfiredFault,
   type JudgedRun,
+  type RunProgress,
   type RunResult,
   toStatus,
 } from "@gossip-glomers/engine/data";
+import { NS_PER_SECOND } from "@gossip-glomers/trace";
 import { describePass } from "./describe-pass.ts";
+import { describeBusyRun } from "./overload.ts";
 
 /** A heading, and a sentence or two below it. */
 export type Headline = { readonly headline: string; readonly because: string };
 
 /** Plain data. `glomers check --json` prints it, and the HTML report stores it for the list of runs. */
 export type RunSummary = Headline & {
-  /** The run's verdict, or `failed` if it broke a rule of its challenge, or only an exit of a node fails it. */
-  readonly outcome: "valid" | "invalid" | "unknown" | "failed";
+  /**
+   * The run's verdict, or `failed` if it broke a rule of its challenge, or only an exit of a node fails it.
+   * Only `glomers serve`, which watches a store, can tell that a run is `running`.
+   */
+  readonly outcome: "valid" | "invalid" | "unknown" | "failed" | "running";
   /** For example "Challenge 3c failed". Null unless a part did not pass because of this run. */
   readonly part: string | null;
   /** Whether the headline is that of the first finding in `listFindings`. */
   readonly leadsWithFinding: boolean;
+  /** Set if a busy machine or slow nodes may have affected the run. Screens show it before the headline. */
+  readonly busy?: string;
   /** See `JudgedRun`. */
   readonly isRejudged?: true;
   /** Null unless Maelstrom made the run and stored its history. An earlier crash is the headline or its cause. */
@@ -51,18 +59,33 @@ type MaelstromsVerdict = {
  * @param shrunk - a smaller run with the same failure. Its explanation is clearer, so it replaces the run's.
  */
 export function summarizeRun(judged: JudgedRun, shrunk: JudgedRun | null = null): RunSummary {
-  const { part = null } = judged;
-  const reason = findReason(judged);
-  const { headline, because } =
-    (findShrunkReason(judged, shrunk) ?? reason)?.story ?? describeWithoutFinding(judged);
+  const { part = null, progress } = judged;
+  if (progress !== undefined) return summarizeProgress(progress);
+  const reason = findShrunkReason(judged, shrunk) ?? findReason(judged);
+  const { headline, because } = reason?.story ?? describeWithoutFinding(judged);
+  const busy = describeBusyRun(judged);
   return {
     outcome: decideOutcome(judged),
     part: part && `Challenge ${part.challenge} ${part.outcome === "failed" ? "failed" : "was not judged"}`,
     headline,
     because,
     leadsWithFinding: reason !== undefined,
+    ...(busy !== null && { busy }),
     ...(judged.isRejudged && { isRejudged: true }),
     maelstrom: describeMaelstromsVerdict(judged),
+  };
+}
+
+/** Summarizes a run that is still in progress. */
+export function summarizeProgress({ elapsed }: RunProgress): RunSummary {
+  const time = elapsed === null ? "" : `, at ${(elapsed / NS_PER_SECOND).toFixed(0)} s`;
+  return {
+    outcome: "running",
+    part: null,
+    headline: `The run is in progress${time}.`,
+    because: "It gets its verdict when it ends.",
+    leadsWithFinding: false,
+    maelstrom: null,
   };
 }
 
@@ -81,9 +104,14 @@ function failsOnlyForExit(judged: JudgedRun): boolean {
 export function findShrunkReason(judged: JudgedRun, shrunk: JudgedRun | null): Finding | undefined {
   if (shrunk === null) return undefined;
   const [first] = shrunk.findings;
+  return first?.severity === "error" && leadsWithOwnError(judged) ? first : undefined;
+}
+
+function leadsWithOwnError(judged: JudgedRun): boolean {
+  // An invalid run that finished always does. Skip explaining it, which takes as long as checking it.
+  if (judged.valid === false && !judged.part?.finding && (judged.interrupted ?? null) === null) return true;
   const reason = findReason(judged);
-  const isShrunk = reason?.severity === "error" && reason === judged.findings[0];
-  return isShrunk && first?.severity === "error" ? first : undefined;
+  return reason?.severity === "error" && reason === judged.findings[0];
 }
 
 /** Like `listFindings`, but for a report of one screen, which has no room to explain Maelstrom's behaviour. */
@@ -105,8 +133,8 @@ export function listBriefFindings(
  * Returns the text for a row of a table. Where there is no verdict, the headline may only say so, and its cause
  * follows.
  */
-export function describeInOneLine({ outcome, headline, because, maelstrom }: RunSummary): string {
-  const sentences = [headline, outcome === "unknown" ? because : "", maelstrom?.note ?? ""];
+export function describeInOneLine({ outcome, headline, because, maelstrom, busy }: RunSummary): string {
+  const sentences = [headline, outcome === "unknown" ? because : "", maelstrom?.note ?? "", busy ?? ""];
   return sentences
     .filter((text) => text !== "")
     .join(" ")
@@ -115,6 +143,8 @@ export function describeInOneLine({ outcome, headline, because, maelstrom }: Run
 
 /** Lists the findings with the reason for the outcome first. That reason is always an error. */
 export function listFindings(judged: JudgedRun): readonly Finding[] {
+  // Findings about a part of a run prove nothing, since a missing value may still arrive.
+  if (judged.progress !== undefined) return [];
   const { findings } = judged;
   const reason = findReason(judged);
   if (reason === undefined || (reason === findings[0] && reason.severity === "error")) return findings;

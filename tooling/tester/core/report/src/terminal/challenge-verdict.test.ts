@@ -27,7 +27,6 @@ function createRun(
       },
     },
     run: new TraceBuilder().run(),
-    machineLoad: null,
     listAnomalies: () => [],
     ...overrides,
   };
@@ -64,8 +63,9 @@ it("says that a measure must stay below a limit that it equals", () => {
 
 it("mentions a busy machine if it may have caused the miss", () => {
   const machineLoad = { seconds: 30, latestMs: 90, starvedSeconds: 0 };
+  const run = { ...new TraceBuilder().run(), machineLoad };
   const [first] = renderPlain(
-    createRun(EFFICIENT_BROADCAST, { msgsPerOp: 2, medianMs: 482, maxMs: 590 }, { machineLoad }),
+    createRun(EFFICIENT_BROADCAST, { msgsPerOp: 2, medianMs: 482, maxMs: 590 }, { run }),
   ).lines;
   expect(first).toMatch(/^3d: not met, perhaps because this machine was busy\. Median/);
 });

@@ -40,7 +40,7 @@ export interface PartVerdict {
 }
 
 export function renderPartVerdict(measured: MeasuredRun, palette: Palette): PartVerdict {
-  const { header, results, valid, run, machineLoad } = measured;
+  const { header, results, valid, run } = measured;
   const metrics = readReportedMetrics(results);
   const missed: Grade["missed"][number][] = [];
   const lines: string[] = [];
@@ -50,7 +50,7 @@ export function renderPartVerdict(measured: MeasuredRun, palette: Palette): Part
   for (const part of parts) {
     const grade = gradeRun(part, valid, metrics);
     missed.push(...grade.missed);
-    const mayBeDueToLoad = valid === true && excuseMisses(machineLoad, grade.missed, metrics) !== null;
+    const mayBeDueToLoad = valid === true && excuseMisses(run.machineLoad, grade.missed, metrics) !== null;
     const caveat = mayBeDueToLoad ? ", perhaps because this machine was busy" : "";
     const colour = grade.passed ? palette.green : palette.red;
     const outcome = colour(`${part.id}: ${describeOutcome(valid, grade)}${caveat}.`);

@@ -31,7 +31,6 @@ import {
 import { withExecutedLines } from "../code/cite-lines.ts";
 import { pluralize, shortenValue, truncate } from "../format.ts";
 import { countLostValues, describeOperations } from "../summary/describe-run.ts";
-import { explainOverload } from "../summary/overload.ts";
 import { describeInOneLine, listFindings, type RunSummary, summarizeRun } from "../summary/run-summary.ts";
 import { renderPartVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
@@ -40,8 +39,8 @@ import { escapeControls } from "./escape.ts";
 import {
   formatOutcome,
   renderBeneathLead,
+  renderBusyNote,
   renderEvidence,
-  renderOverload,
   renderTextBeneathLead,
   renderVerdict,
 } from "./findings.ts";
@@ -82,22 +81,19 @@ export function renderCheck({ name, run: checked, shrunk }: NamedRun, options: C
   const summary = summarizeRun(toJudgedRun(checked), shrunk);
   const ordered = listCheckFindings(checked);
   const findings = preferWholeRun(checked.run, ordered, "full-report");
-  const latencies = checked.latencies();
   const description = `${checked.config.workload} in ${name}: ${describeOperations(results, checked.run.history)}`;
 
   // Without a header we do not know the run's settings, so it cannot be matched to a challenge.
   const isGraded = header !== null && !checked.isAborted && options.omitsGrade !== true;
-  const measured = !isGraded ? null : { ...checked, header, machineLoad: checked.run.machineLoad };
   const challenge =
-    measured === null || summary.outcome === "failed" ? [] : renderPartVerdict(measured, palette).lines;
-  const overload = measured === null ? [] : renderOverload(explainOverload(measured, latencies), style);
+    isGraded && summary.outcome !== "failed" ? renderPartVerdict({ ...checked, header }, palette).lines : [];
 
   const fields: string[] = [];
   if (part !== null)
     fields.push(renderField("Part", `${summary.part}: ${describeShortfalls(part)}`, columns));
   if (summary.leadsWithFinding) fields.push(renderField("Run", `${description}.`, columns));
   else if (part === null) fields.push(renderField("Result", escapeControls(summary.headline), columns));
-  fields.push(...renderStatistics(checked, latencies, columns));
+  fields.push(...renderStatistics(checked, checked.latencies(), columns));
   fields.push(...renderAnomalyNames(results, palette));
   const citesOperations = findings[0]?.story.steps.some(({ operation }) => operation !== undefined);
   if (citesOperations && !isBareHistory)
@@ -120,7 +116,7 @@ export function renderCheck({ name, run: checked, shrunk }: NamedRun, options: C
   const logged = [...listLoggedErrors(checked), ...listOptionWarnings(checked)];
   return joinParagraphs([
     [
-      ...overload,
+      ...(isGraded ? renderBusyNote(summary.busy, style) : []),
       verdict,
       ...renderOriginalLead(summary, ordered[0], style),
       ...cause,
@@ -361,10 +357,17 @@ function countRuns(count: number, singularVerb: string, pluralVerb: string): str
 export function checkToJson(checked: CheckedRun, shrunk: JudgedRun | null = null): ExactRecord {
   const { verdicts, workload } = checked.results;
   const omitInventedTimes = (json: ExactJson): ExactJson => (checked.isTimed ? json : omitTimes(json));
-  const { outcome, part, headline, because, maelstrom } = summarizeRun(toJudgedRun(checked), shrunk);
+  const {
+    outcome,
+    part,
+    headline,
+    because,
+    maelstrom,
+    busy = null,
+  } = summarizeRun(toJudgedRun(checked), shrunk);
   return shortenFields({
     valid: checked.valid,
-    summary: { outcome, part, headline, because, maelstrom },
+    summary: { outcome, part, headline, because, maelstrom, busy },
     ...(verdicts === undefined ? {} : { verdicts: wireJson(verdicts) }),
     workload: omitInventedTimes(wireJson(workload ?? null)),
     measures: Object.fromEntries(collectRunMetrics(checked)),

@@ -126,16 +126,21 @@ export function renderWarningLine({ story }: Finding, style: Style): string {
   return renderStatusLine(style.palette.yellow("WARNING"), quoteSentence(story.headline), style);
 }
 
-const OUTCOME_COLOURS = { valid: "green", invalid: "red", unknown: "yellow", failed: "red" } as const;
+const OUTCOME_COLOURS = {
+  valid: "green",
+  invalid: "red",
+  unknown: "yellow",
+  failed: "red",
+  running: "yellow",
+} as const;
 
 export function formatOutcome(outcome: RunSummary["outcome"], palette: Palette): string {
   return palette[OUTCOME_COLOURS[outcome]](outcome.toUpperCase());
 }
 
 /** Renders the BUSY line that precedes the verdict, or no line if there was no overload. */
-export function renderOverload(explanation: readonly Phrase[], style: Style): readonly string[] {
-  if (explanation.length === 0) return [];
-  return [renderStatusLine(style.palette.yellow("BUSY"), render(explanation), style)];
+export function renderBusyNote(note: string | undefined, style: Style): readonly string[] {
+  return note ? [renderStatusLine(style.palette.yellow("BUSY"), note, style)] : [];
 }
 
 /** Renders a status word such as INVALID, with a text wrapped beside it. */

@@ -45,7 +45,13 @@ export { describeMixedRow } from "./conversation.ts";
 export { describeMeasures } from "./describe-measures.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";
 export { escapeControls, escapeControlsExceptColours, escapeWorkflowCommands, quoteLine } from "./escape.ts";
-export { countFurtherCases, renderAlsoFound, renderEvidence, renderLead } from "./findings.ts";
+export {
+  countFurtherCases,
+  renderAlsoFound,
+  renderBusyNote,
+  renderEvidence,
+  renderLead,
+} from "./findings.ts";
 export { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "./markdown.ts";
 export {
   renderOverviewFigures,
@@ -58,7 +64,6 @@ export {
   describeDate,
   hasBriefReport,
   renderBriefReport,
-  renderBusyNote,
   renderCrash,
   renderDate,
   renderRunDetails,

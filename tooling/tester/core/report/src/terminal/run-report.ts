@@ -7,24 +7,24 @@
  */
 
 import { wasStartCrowded } from "@gossip-glomers/challenges";
-import { describeUnforwardedError, phrase, preferWholeRun } from "@gossip-glomers/diagnostics";
+import { describeUnforwardedError, phrase, preferWholeRun, render } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents } from "@gossip-glomers/trace";
 import { withExecutedLines } from "../code/cite-lines.ts";
 import { formatSeconds, pluralize } from "../format.ts";
 import { describeOperations, REPLAY_NOTES } from "../summary/describe-run.ts";
-import { explainOverload, explainSlowStart } from "../summary/overload.ts";
+import { explainSlowStart } from "../summary/overload.ts";
 import { findReason, listBriefFindings, listFindings, summarizeRun } from "../summary/run-summary.ts";
 import { renderPartVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
-import { renderBeneathLead, renderEvidence, renderLead, renderOverload, renderVerdict } from "./findings.ts";
+import { renderBeneathLead, renderBusyNote, renderEvidence, renderLead, renderVerdict } from "./findings.ts";
 import { renderInterference } from "./interference.ts";
 import { renderScreen, renderScreenReminder, type ShrunkRun } from "./screen.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
-import { createStyle, DEFAULT_COLUMNS, type Palette, type Style } from "./style.ts";
+import { createStyle, DEFAULT_COLUMNS, type Palette } from "./style.ts";
 import { countRows, joinParagraphs, renderCommand, renderField, wrapText } from "./text.ts";
 
 export interface RunReportOptions {
@@ -187,16 +187,12 @@ export function renderRunVerdict(
 ): string {
   const style = createStyle(colours, columns);
   const findings = listFindings(judged);
-  const verdict = renderVerdict(summarizeRun(judged), describeRun(judged), findings, style);
+  const summary = summarizeRun(judged);
+  const verdict = renderVerdict(summary, describeRun(judged), findings, style);
   const { interrupted } = judged;
-  if (interrupted === null) return [...renderBusyNote(judged, style), verdict].join("\n");
+  if (interrupted === null) return [...renderBusyNote(summary.busy, style), verdict].join("\n");
   if (findings[0]?.kind === "interrupted") return verdict;
   return [verdict, renderBeneathLead(phrase("run-interrupted", { text: interrupted }), style)].join("\n");
-}
-
-/** Renders a warning to print above the verdict. Empty unless the machine was too busy for the run. */
-export function renderBusyNote(judged: RunResult, style: Style): readonly string[] {
-  return renderOverload(explainOverload(judged, summarizeLatencies(judged.run)), style);
 }
 
 interface CrashOptions extends Pick<RunReportOptions, "columns" | "code"> {
@@ -224,7 +220,7 @@ export function renderCrash(
   const overload = explainSlowStart(isNodesFault === true ? null : machineLoad);
   const isCrowded = isNodesFault !== true && overload.length === 0 && wasStartCrowded(machineLoad);
   return joinParagraphs([
-    renderOverload(overload, style),
+    renderBusyNote(render(overload), style),
     isCrowded ? wrapText(CROWDED_START, style.columns) : [],
     // Do not wrap indented lines, which quote node output.
     lines.flatMap((line) => (line.startsWith(" ") ? line : wrapText(line, style.columns))),

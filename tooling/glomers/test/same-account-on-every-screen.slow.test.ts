@@ -1,16 +1,28 @@
 /** Every screen gives a run the same outcome and headline. */
-import { copyFileSync, cpSync, existsSync, readFileSync, realpathSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import type { Server } from "node:http";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import {
+  createTempDirectory,
+  fixture,
+  glomers,
+  readStoredText,
+  runLine,
+} from "@gossip-glomers/cli/testing/glomers";
+import {
+  type CommandResult,
+  createStoreServer,
+  type RunSummary,
+  readStoredSummary,
+} from "@gossip-glomers/cli/testing/internals";
 import { copyFolder } from "@gossip-glomers/config/stray-files";
-import type { RunSummary } from "@gossip-glomers/report";
-import type { CommandResult } from "@gossip-glomers/report/terminal";
-import { readStoredSummary } from "@gossip-glomers/runner/store/page-file";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { createStoreServer } from "../../src/serve/server.ts";
-import { createTempDirectory, fixture, glomers, runLine } from "../utils/glomers.ts";
+import { findPackage } from "./find-package.ts";
+import { readPage } from "./playground/read-page.ts";
 
 interface Entry {
   readonly directory: string;
@@ -18,14 +30,17 @@ interface Entry {
 }
 
 const PHONE = { width: 390, height: 844 };
-const PAGE_LABELS = { valid: "Valid", invalid: "Invalid", failed: "Failed", unknown: "Unknown" };
-const JSON_VERDICTS = { valid: "passed", invalid: "failed", failed: "failed", unknown: "unknown" };
+type Labels = { readonly [outcome in RunSummary["outcome"]]?: string };
+const PAGE_LABELS: Labels = { valid: "Valid", invalid: "Invalid", failed: "Failed", unknown: "Unknown" };
+const JSON_VERDICTS: Labels = { valid: "passed", invalid: "failed", failed: "failed", unknown: "unknown" };
 
 /** Commands that make a run, by the name under which the store gets it. */
 const COMMANDS = {
   "failed-part": ["challenges", "6b", "--module", "subtle-nodes.mjs", "--", "waits-for-service"],
   "unfired-fault": [
-    ..."test -w g-counter --module newest-total.mjs --node-count 1 --time-limit 1 --at".split(" "),
+    ..."test -w g-counter --module newest-total.mjs --node-count 1 --time-limit 1 --at".split(
+      " ",
+    ),
     "0.5s kill n0 after send missing",
   ],
   exited:
@@ -47,7 +62,7 @@ let entries: readonly Entry[];
 beforeAll(async () => {
   copyFolder(MAELSTROM_RUNS, join(temp.path, "runs/corpus"));
   copyFolder(
-    join(import.meta.dirname, "../check-runs/crashed-maelstrom-runs"),
+    join(findPackage("cli"), "test/check-runs/crashed-maelstrom-runs"),
     join(temp.path, "runs/crashed"),
   );
   for (const file of ["subtle-nodes.mjs", "newest-total.mjs", "misbehave.mjs"])
@@ -69,9 +84,21 @@ beforeAll(async () => {
       recursive: true,
     });
   }
+  const callsService = "test -w echo --node-count 1 --time-limit 1 --latency 50 --seed 1 --module".split(" ");
+  await glomers(temp.path, ...callsService, fixture("impatient-echo.mjs"));
+  copyAsSlowRun(realpathSync(join(temp.path, "store/latest")), join(temp.path, "runs/own/busy"));
   entries = JSON.parse((await runLine(temp.path, "check --json runs")).out);
 });
 afterAll(() => temp.remove());
+
+/** Makes a run look like one in real time, whose replies were too slow for the requested rate. */
+function copyAsSlowRun(source: string, target: string): void {
+  cpSync(source, target, { recursive: true, filter: (path) => !path.endsWith("page.html") });
+  const [firstLine = "", ...events] = readStoredText(join(source, "trace.jsonl")).split("\n");
+  const header = JSON.parse(firstLine);
+  const slowHeader = { ...header, clock: "wall", options: { ...header.options, latency: 0, rate: 1000 } };
+  writeFileSync(join(target, "trace.jsonl.gz"), gzipSync([JSON.stringify(slowHeader), ...events].join("\n")));
+}
 
 const unwrap = (text: string): string => text.replace(/\s+/g, " ");
 
@@ -85,11 +112,13 @@ it("the terminal and the table agree with check --json, which omits no run", asy
   const table = (await runLine(temp.path, "check runs")).out.split("\n");
   expect(table.filter((row) => row.startsWith("runs/"))).toHaveLength(entries.length);
   expect(entries.length).toBeGreaterThan(40);
+  expect(getSummary("runs/own/busy").busy).toContain("--rate");
   for (const { directory, summary } of entries) {
     const status = summary.outcome.toUpperCase();
     const { out } = await runLine(temp.path, `check ${directory}`);
     expect(out, directory).toMatch(new RegExp(`^${status} `, "m"));
     expect(unwrap(out), directory).toContain(summary.headline);
+    if (summary.busy) expect(unwrap(out), directory).toContain(`BUSY ${summary.busy}`);
     const [, , ours, , , ...text] =
       table.find((row) => row.startsWith(`${directory} `))?.split(/ {2,}/) ?? [];
     expect(ours, directory).toBe(status);
@@ -132,12 +161,68 @@ it.each(["out-of-memory", "killed-in-analysis", "no-gnuplot", "checker-throws"])
   },
 );
 
+/** Runs in the playground. Selects an opened run, and waits until its verdict has replaced the previous one. */
+async function selectRun(path: string): Promise<void> {
+  const findVerdict = () => document.querySelector(".upload-bar ~ .explanation .verdict");
+  const menu = document.querySelector<HTMLSelectElement>(".upload-bar select");
+  if (menu === null) throw new Error("the playground has no menu of runs");
+  const previous = menu.value === path ? null : findVerdict();
+  menu.value = path;
+  menu.dispatchEvent(new Event("change", { bubbles: true }));
+  while (findVerdict() === null || findVerdict() === previous)
+    await new Promise((resolve) => setTimeout(resolve, 10));
+}
+
+/**
+ * Runs in the HTML report. Waits for the section that appears last, once the trace is loaded. A locator would
+ * cost more, because Playwright loads its selector engine into every new page.
+ */
+async function waitForTrace(): Promise<void> {
+  while (document.querySelector("#run, .failure-notice") === null)
+    await new Promise((resolve) => setTimeout(resolve, 10));
+}
+
 describe.runIf(hasBrowser)("in a browser", () => {
   async function listen(server: Server): Promise<string> {
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const address = server.address();
     return `http://127.0.0.1:${typeof address === "object" ? address?.port : ""}`;
   }
+
+  /** The playground and the HTML report both show the outcome above the headline. */
+  async function expectSummary(page: Page, { directory, summary }: Entry): Promise<void> {
+    const { outcome, part, headline, maelstrom, busy } = summary;
+    const [label, heading, ...paragraphs] = await page.evaluate(() =>
+      [".verdict", ".verdict ~ h1, #shrunk > h1", ".because"].flatMap((selector) =>
+        [...document.querySelectorAll(selector)].map(({ textContent }) => textContent),
+      ),
+    );
+    expect([label, heading], directory).toEqual([part ?? PAGE_LABELS[outcome], headline]);
+    for (const note of [maelstrom?.note, busy]) if (note) expect(paragraphs, directory).toContain(note);
+  }
+
+  it("the playground agrees with check --json on every run of an opened folder, and never throws", async () => {
+    const context = await createBrowserContext({ viewport: PHONE });
+    onTestFinished(() => context.close());
+    const page = await context.newPage();
+    const errors: string[] = [];
+    page.on("pageerror", ({ message }) => errors.push(message));
+    await page.setContent(readPage());
+    const input = page.locator("input[type=file]");
+    await input.evaluate((element) => element.setAttribute("webkitdirectory", ""));
+    await input.setInputFiles(join(temp.path, "runs"));
+
+    const menu = page.locator(".upload-bar select").first();
+    await menu.waitFor();
+    const options = await menu.locator("option").allTextContents();
+    expect(options).toHaveLength(entries.length);
+    expect(options).toContain("runs/own/failed-part, failed");
+    for (const entry of entries) {
+      await page.evaluate(selectRun, entry.directory);
+      await expectSummary(page, entry);
+    }
+    expect(errors).toEqual([]);
+  });
 
   it("the list of runs and every page agree with check --json, and no page throws", async () => {
     const server = createStoreServer({
@@ -167,19 +252,15 @@ describe.runIf(hasBrowser)("in a browser", () => {
     const rows = await page.locator("tbody tr").allInnerTexts();
 
     await page.setViewportSize(PHONE);
-    for (const { directory, summary } of entries) {
-      const { outcome, part, headline, maelstrom } = summary;
-      const name = directory.slice("runs/".length);
+    for (const entry of entries) {
+      const { outcome, part, headline } = entry.summary;
+      const name = entry.directory.slice("runs/".length);
       const [, shownOutcome, text] = rows.find((row) => row.startsWith(`${name}\n`))?.split("\n") ?? [];
       expect([shownOutcome, text], name).toEqual([part ?? outcome, expect.stringContaining(headline)]);
 
       await page.goto(`${url}/run/${name}/`);
-      // This section appears last, once the trace is loaded.
-      await page.locator("#run, .failure-notice").first().waitFor();
-      const shown = await page.locator(".verdict, h1").allTextContents();
-      expect(shown, name).toEqual([part ?? PAGE_LABELS[outcome], headline]);
-      if (maelstrom?.note)
-        expect(await page.locator(".because").allTextContents(), name).toContain(maelstrom.note);
+      await page.evaluate(waitForTrace);
+      await expectSummary(page, entry);
     }
     expect(errors).toEqual([]);
   });
