@@ -8,11 +8,12 @@ export { isThrowStatement } from "./code/marks.ts";
 export { annotateExecutions, planRecording } from "./code/recording.ts";
 export { findMarkedMisuse, listShownExecutions } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
-export type { Headline, PageData } from "./page-data.ts";
+export type { PageData } from "./page-data.ts";
 export { buildPageData } from "./summary/build-page-data.ts";
 export {
   decideOutcome,
   findReason,
+  type Headline,
   listBriefFindings,
   listFindings,
   type RunSummary,

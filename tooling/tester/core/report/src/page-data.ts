@@ -42,8 +42,6 @@ export type ShrunkPage = {
   readonly trace: string;
 };
 
-export type { Headline } from "./summary/run-summary.ts";
-
 export type NodeLog = {
   readonly node: string;
   /** The whole log, or the end of a very long one. */

@@ -20,9 +20,9 @@ import {
   type Verdict,
 } from "@gossip-glomers/challenges";
 import { shellQuote } from "@gossip-glomers/engine";
+import type { Headline } from "@gossip-glomers/report";
 import { describeCloseVerdict } from "@gossip-glomers/report";
 import type { RunResponse } from "@gossip-glomers/report/play";
-import type { LimitExplanation } from "../worker/messages.ts";
 import { createWorkspace, type RunSettings, type Workspace } from "../workspace/workspace.ts";
 import { isStarterCode } from "./sources.ts";
 import { getPart, getStep, type Step } from "./steps.ts";
@@ -37,14 +37,14 @@ interface GradedRun {
   readonly response: RunResponse;
 }
 
-interface StepFailure extends GradedRun, LimitExplanation {
+interface StepFailure extends GradedRun, Headline {
   /** The condition that the node broke. Null if the run does not show which. */
   readonly condition: Condition | null;
 }
 
 export interface StepGrade {
   readonly failure: StepFailure | null;
-  readonly warning: LimitExplanation | null;
+  readonly warning: Headline | null;
 }
 
 const SEEDS = [1, 2];
@@ -162,7 +162,7 @@ export function describeFailure(response: RunResponse): string | null {
  * Returns a warning about a missed goal or an uncaught error. Without the warning, the user would miss the
  * error, because we display a grading run only if it fails.
  */
-function findWarning(response: RunResponse): LimitExplanation | null {
+function findWarning(response: RunResponse): Headline | null {
   const missedGoal = explainMissedGoal(response);
   if (missedGoal !== null || response.kind === "stopped") return missedGoal;
   const { error, data } = response;
@@ -173,7 +173,7 @@ function findWarning(response: RunResponse): LimitExplanation | null {
 }
 
 /** Explains the first lesson goal that the run missed. A missed goal is only a warning. */
-export function explainMissedGoal(response: RunResponse): LimitExplanation | null {
+export function explainMissedGoal(response: RunResponse): Headline | null {
   if (response.kind === "stopped") return null;
   for (const { violation, cause, isGoal } of response.limits) {
     if (violation !== null && isGoal === true) return { headline: violation, because: cause };
@@ -182,9 +182,7 @@ export function explainMissedGoal(response: RunResponse): LimitExplanation | nul
 }
 
 /** Explains the first limit or rule that a valid run violates. Returns null if there is none, or the run is not valid. */
-export function explainViolatedLimit(
-  response: RunResponse,
-): (LimitExplanation & { readonly label: string }) | null {
+export function explainViolatedLimit(response: RunResponse): (Headline & { readonly label: string }) | null {
   if (response.kind === "stopped" || response.data.valid !== true) return null;
   for (const { metric, violation, cause, isGoal } of response.limits) {
     if (violation === null || isGoal === true) continue;

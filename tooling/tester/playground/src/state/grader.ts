@@ -6,11 +6,11 @@
  */
 
 import type { Condition } from "@gossip-glomers/challenges";
+import type { Headline } from "@gossip-glomers/report";
 import type { FinishedRun, LimitResult, RunResponse } from "@gossip-glomers/report/play";
 import { countGradingRuns, type GradingRun, gradeStep } from "../lessons/grading.ts";
 import { getStep } from "../lessons/steps.ts";
 import type { Runner } from "../runner/runner.ts";
-import type { LimitExplanation } from "../worker/messages.ts";
 import { getDurationSeconds } from "../workspace/options.ts";
 import type { SavedWork } from "../workspace/saved-work.ts";
 import type { Submission, Workspace } from "../workspace/workspace.ts";
@@ -29,7 +29,7 @@ export interface Grading extends Submission {
   readonly runProgress: number;
   readonly failure: GradingFailure | null;
   /** The first lesson goal that a run missed, or a warning that the node only narrowly passed. */
-  readonly warning: LimitExplanation | null;
+  readonly warning: Headline | null;
   /** The limits as the last valid run measured them. */
   readonly limits: readonly LimitResult[];
 }

@@ -71,11 +71,6 @@ export interface ProgressEnvelope {
   readonly simulatedSeconds: number;
 }
 
-export interface LimitExplanation {
-  readonly headline: string;
-  readonly because: string;
-}
-
 /** Identifies a step of an explanation on both sides of `postMessage`. */
 export function getStepKey({ message, operation, phrase }: StoryStep): string {
   if (message !== undefined) return `message ${message}`;

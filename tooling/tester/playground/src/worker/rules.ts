@@ -3,10 +3,10 @@
 import { deriveMetrics, findRequirementViolation, PARTS } from "@gossip-glomers/challenges";
 import { type Finding, type FindingKind, renderFinding, traceValueRoutes } from "@gossip-glomers/diagnostics";
 import { judgeRun, type RunResult, selectWorkload } from "@gossip-glomers/engine";
+import type { Headline } from "@gossip-glomers/report";
 import type { LimitResult } from "@gossip-glomers/report/play";
 import { findPartitions, isClient, type Nanoseconds, type Run } from "@gossip-glomers/trace";
 import { createUncheckedRule, listRules, type RuleId } from "../lessons/rules.ts";
-import type { LimitExplanation } from "./messages.ts";
 
 interface RuleContext {
   readonly stepId: string | null;
@@ -20,7 +20,7 @@ interface RuleContext {
 type Wording = Parameters<typeof renderFinding>[1];
 
 /** Returns the first violation, or null if the rule holds. */
-type RuleCheck = (context: RuleContext) => LimitExplanation | null | "not-applicable";
+type RuleCheck = (context: RuleContext) => Headline | null | "not-applicable";
 
 const CHECKS: { readonly [Id in RuleId]: RuleCheck } = {
   "own-values": ({ run, stepId }) => {
@@ -58,14 +58,14 @@ function forbid(...kinds: readonly FindingKind[]): RuleCheck {
 }
 
 /** Atomic visibility is the guarantee of the model read atomic (Bailis et al. 2014). */
-function findReadAtomicAnomaly({ run, wording }: RuleContext): LimitExplanation | null {
+function findReadAtomicAnomaly({ run, wording }: RuleContext): Headline | null {
   const options = { consistencyModels: ["read-atomic"], availability: null, maelstromCompat: false };
   const verdict = judgeRun(run, selectWorkload("txn-rw-register"), options);
   const finding = verdict.valid === false ? verdict.findings[0] : undefined;
   return finding === undefined ? null : explain(finding, wording);
 }
 
-function explain(finding: Finding, wording: Wording): LimitExplanation {
+function explain(finding: Finding, wording: Wording): Headline {
   const { headline, because } = renderFinding(
     { ...finding, story: { ...finding.story, others: [] } },
     wording,
@@ -101,7 +101,7 @@ function findResend({ run, nodes }: RuleContext): ReturnType<RuleCheck> {
   return null;
 }
 
-function findUnstoredAdds({ run, nodes }: RuleContext): LimitExplanation | null {
+function findUnstoredAdds({ run, nodes }: RuleContext): Headline | null {
   const count = deriveMetrics(run, nodes, new Set(["unstored adds"])).get("unstored adds") ?? 0;
   if (count === 0) return null;
   return {

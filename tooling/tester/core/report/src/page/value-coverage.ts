@@ -4,7 +4,7 @@ import { checkSetFull, identityOf, type SetRead } from "@gossip-glomers/checkers
 import type { Finding, ValueRoutes } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/trace";
 import { joinWithAnd } from "../format.ts";
-import type { Headline } from "../page-data.ts";
+import type { Headline } from "../summary/run-summary.ts";
 
 export interface Coverage {
   /** The nodes that answered at least one read. */

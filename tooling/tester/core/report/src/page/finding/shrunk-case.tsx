@@ -2,7 +2,8 @@
 import { parseTrace, runOfEvents } from "@gossip-glomers/trace";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import type { Headline, ShrunkPage } from "../../page-data.ts";
+import type { ShrunkPage } from "../../page-data.ts";
+import type { Headline } from "../../summary/run-summary.ts";
 import { createSourceCorrector, Sources } from "../sources.ts";
 import { CaseView } from "./case-view.tsx";
 import { listCases } from "./cases.ts";
