@@ -1,4 +1,4 @@
-/** Takes the README's screenshot of the built playground, which shows how the starter code of 3c fails. */
+/** Takes the guide's screenshot of the built playground, which shows how the starter code of 3c fails. */
 import { join } from "node:path";
 import { createBrowserContext, launchBrowser } from "@gossip-glomers/test-utils/browser";
 
