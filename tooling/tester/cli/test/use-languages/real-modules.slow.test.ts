@@ -1,5 +1,5 @@
 /** A server that needs Node's real modules gets a true verdict, or none. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
@@ -211,6 +211,40 @@ test.each([
   const args = "sweep -w echo --seeds 2 --time-limit 1 --module server.mjs".split(" ");
   const { code, out, err } = await glomers(folder, ...args);
   expect(code, out + err).toBe(exitCode.valid);
+});
+
+test("a module that a handler imports by a computed path works in the same copy", async () => {
+  const statements = `fs.writeFileSync(new URL("data/value", import.meta.url), "copy");
+    const { readValue } = await import("./plugin.mjs?" + request.echo);
+    readValue();`;
+  const folder = createLibraryProject({
+    "server.mjs": writeEchoServer(statements, `${USES_VM} import fs from "node:fs";`),
+    "plugin.mjs": `import fs from "node:fs";
+      fs.rmSync(new URL("data/keep", import.meta.url), { force: true });
+      export function readValue() {
+        throw new Error(fs.readFileSync(new URL("data/value", import.meta.url), "utf8"));
+      }`,
+    "data/keep": "",
+  });
+  const args = "test -w echo --node-count 1 --time-limit 1 --rate 5 --seed 1 --module server.mjs".split(" ");
+  await glomers(folder, ...args);
+  const log = readStoredText(join(folder, "store/latest/node-logs/n0.log"));
+  expect(log).toMatch(/Error: copy\n.* at plugin\.mjs:4/);
+  expect(readdirSync(join(folder, "data"))).toEqual(["keep"]);
+});
+
+test("a module that rewrites a file and then loads it gets the new content", async () => {
+  const preamble = `${USES_VM}
+    import { writeFileSync } from "node:fs";
+    import { createRequire } from "node:module";
+    const path = import.meta.dirname + "/settings.json";
+    writeFileSync(path, '"new"');
+    const settings = createRequire(import.meta.url)(path);`;
+  const source = writeEchoServer('if (settings !== "new") return { echo: settings };', preamble);
+  const folder = createLibraryProject({ "server.mjs": source, "settings.json": '"old"' });
+  const args = "test -w echo --node-count 1 --time-limit 1 --seed 1 --module server.mjs".split(" ");
+  const { code, out } = await glomers(folder, ...args);
+  expect(code, out).toBe(exitCode.valid);
 });
 
 test("I/O that outlasts the run does not reach the test's folder", async () => {

@@ -90,7 +90,7 @@ interface Instance {
   loaded: boolean;
 }
 
-/** Loads the modules that the build has not compiled. Each importer is an absolute path. */
+/** Loads the modules that the build has not compiled. Each importer is a module's own `filename`. */
 export interface Packages {
   createRequire(importer: string | URL): NodeJS.Require;
   /** Returns the exports for an `import` statement. */
@@ -255,14 +255,13 @@ export class ModuleLoader {
     const { exports, filename } = instance;
     const dirname = posix.dirname(filename);
     const { packages } = this.#host;
-    const findImporter = (specifier: string) => (PATH_SPECIFIER.test(specifier) ? filename : module.path);
     const meta = {
       url: pathToFileURL(filename).href,
       filename,
       dirname,
       main: script === this.#main,
       ...(packages && {
-        resolve: (specifier: string) => packages.resolve(findImporter(specifier), specifier),
+        resolve: (specifier: string) => packages.resolve(filename, specifier),
       }),
     };
     const createBody = Object(this.#host.realm.run(script.script));
@@ -282,10 +281,11 @@ export class ModuleLoader {
   }
 
   #createRequire(from: CompiledModule): unknown {
+    const importer = this.#toFilename(from);
     const require = (specifier: string): unknown => {
       if (this.#isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
       const packages = this.#getPackagesFor(from, specifier, "requires");
-      if (packages) return packages.createRequire(from.path)(specifier);
+      if (packages) return packages.createRequire(importer)(specifier);
       const script = this.#resolve(from, specifier, "requires");
       if (this.#evaluate(script) !== undefined) {
         throw new Error(
@@ -297,7 +297,7 @@ export class ModuleLoader {
     const resolve = (specifier: string): string => {
       if (this.#isBuiltin(specifier)) return specifier;
       const packages = this.#getPackagesFor(from, specifier, "requires");
-      if (packages) return packages.createRequire(from.path).resolve(specifier);
+      if (packages) return packages.createRequire(importer).resolve(specifier);
       return this.#toFilename(this.#resolve(from, specifier, "requires").module);
     };
     return Object.assign(require, { main: this.#main && this.#instances.get(this.#main), resolve });
@@ -307,10 +307,11 @@ export class ModuleLoader {
     // Let the importing module finish its synchronous code first.
     await undefined;
     if (this.#isBuiltin(given)) return toNamespace(this.#host.getBuiltin(given));
+    const importer = this.#toFilename(from);
     // Resolve aliases first. Even an alias unknown at build time may point to a module that we compiled.
-    const specifier = this.#getPackagesFor(from, given, "imports")?.followAlias(from.path, given) ?? given;
+    const specifier = this.#getPackagesFor(from, given, "imports")?.followAlias(importer, given) ?? given;
     const packages = this.#getPackagesFor(from, specifier, "imports");
-    if (packages) return packages.importDynamically(from.path, specifier);
+    if (packages) return packages.importDynamically(importer, specifier);
     const script = this.#resolve(from, specifier, "imports");
     await this.#evaluate(script);
     const exports = this.#instances.get(script)?.exports;
@@ -324,7 +325,7 @@ export class ModuleLoader {
   #getImport(from: CompiledModule, specifier: string): unknown {
     if (this.#isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
     const packages = this.#getPackagesFor(from, specifier, "imports");
-    if (packages) return packages.getImported(from.path, specifier);
+    if (packages) return packages.getImported(this.#toFilename(from), specifier);
     const script = this.#resolve(from, specifier, "imports");
     this.#link(script);
     const { exports } = this.#instances.get(script) ?? { exports: {} };

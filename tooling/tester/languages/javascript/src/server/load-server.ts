@@ -33,7 +33,6 @@ import { createErrorLocator } from "./error-locator.ts";
 import { createLoadError } from "./load-error.ts";
 import { mapStacks } from "./map-stacks.ts";
 import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
-import { importOriginals } from "./original-imports.ts";
 import { findOwnLibrary } from "./own-library.ts";
 import { importPackages } from "./packages.ts";
 import type { ServerProgram } from "./program.ts";
@@ -189,8 +188,7 @@ async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typ
   return library.Node;
 }
 
-function compileModules({ modules, hasRealFiles }: ServerProgram, given: Packages): Evaluate {
-  const packages = hasRealFiles ? importOriginals(given) : given;
+function compileModules({ modules, hasRealFiles }: ServerProgram, packages: Packages): Evaluate {
   const scripts = modules.map((module) => compileModule(module, [...SCOPED_GLOBALS, HOOKS_GLOBAL]));
   // Share one factory function per module across all nodes, so that V8 optimizes the code only once.
   const factories = new Map(scripts.map(({ script }) => [script, script.runInThisContext()]));

@@ -1,9 +1,11 @@
 /**
  * Uses Node.js to load the modules that are missing from a server's build: packages, and imports with
- * computed specifiers.
+ * computed specifiers. With real modules, an importer is in the copy of the user's folder, so Node.js loads the
+ * user's other files from there too. The build knows only the original paths.
  */
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
+import { restorePaths } from "@gossip-glomers/host/worker/current-copy";
 import { resolveWithLoaders } from "../build/node-loaders.ts";
 import { type Packages, toEsExports } from "../run/module-loader.ts";
 import { describeMissingExport, type PackageImport } from "./program.ts";
@@ -22,7 +24,8 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
     imported.set(`${importer} ${specifier}`, toEsExports(namespace));
   }
 
-  const findImported = (importer: string, specifier: string) => imported.get(`${importer} ${specifier}`);
+  const findImported = (importer: string, specifier: string) =>
+    imported.get(`${restorePaths(importer)} ${specifier}`);
   return {
     createRequire,
     resolve: (importer, specifier) => resolve(importer, followAlias(importer, specifier)),
@@ -30,7 +33,7 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
     getImported(importer, specifier) {
       const exports = findImported(importer, specifier);
       if (exports === undefined)
-        throw new Error(`Cannot find package '${specifier}' imported from ${importer}`);
+        throw new Error(`Cannot find package '${specifier}' imported from ${restorePaths(importer)}`);
       return exports;
     },
     importDynamically: async (importer, specifier) =>
@@ -50,7 +53,8 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
   function resolve(importer: string, specifier: string): string {
     if (/^[./]/.test(specifier) || URL.canParse(specifier))
       return new URL(specifier, pathToFileURL(importer)).href;
-    const known = imports.find((each) => each.importer === importer && each.specifier === specifier);
+    const original = restorePaths(importer);
+    const known = imports.find((each) => each.importer === original && each.specifier === specifier);
     return known?.url ?? pathToFileURL(createRequire(importer).resolve(specifier)).href;
   }
 }
