@@ -38,9 +38,7 @@ const JSON_VERDICTS: Labels = { valid: "passed", invalid: "failed", failed: "fai
 const COMMANDS = {
   "failed-part": ["challenges", "6b", "--module", "subtle-nodes.mjs", "--", "waits-for-service"],
   "unfired-fault": [
-    ..."test -w g-counter --module newest-total.mjs --node-count 1 --time-limit 1 --at".split(
-      " ",
-    ),
+    ..."test -w g-counter --module newest-total.mjs --node-count 1 --time-limit 1 --at".split(" "),
     "0.5s kill n0 after send missing",
   ],
   exited:
@@ -216,7 +214,7 @@ describe.runIf(hasBrowser)("in a browser", () => {
     await menu.waitFor();
     const options = await menu.locator("option").allTextContents();
     expect(options).toHaveLength(entries.length);
-    expect(options).toContain("runs/own/failed-part, failed");
+    for (const name of liveRuns.keys()) expect(options).toContain(`${name}, ${getSummary(name).outcome}`);
     for (const entry of entries) {
       await page.evaluate(selectRun, entry.directory);
       await expectSummary(page, entry);

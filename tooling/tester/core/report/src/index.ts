@@ -20,4 +20,5 @@ export {
   summarizeProgress,
   summarizeRun,
 } from "./summary/run-summary.ts";
+export { PAGE_HEAD_BYTES, readSummary } from "./summary/summary-element.ts";
 export { describeCloseVerdict } from "./terminal/challenge-verdict.ts";

@@ -1,5 +1,6 @@
 /** Finds the runs among uploaded files. */
 import { readStoredPart, SHRUNK_FOLDER } from "@gossip-glomers/engine/stored";
+import { PAGE_HEAD_BYTES, type RunSummary, readSummary } from "@gossip-glomers/report";
 import {
   createMemoryFiles,
   isAbortedRun,
@@ -59,7 +60,7 @@ function getDirName(path: string): string {
   return path.slice(0, Math.max(path.lastIndexOf("/"), 0));
 }
 
-type StoredVerdict = "valid" | "invalid" | "unknown" | "failed";
+type StoredVerdict = RunSummary["outcome"];
 
 const VERDICT_BY_EDN: ReadonlyMap<string, StoredVerdict> = new Map([
   ["true", "valid"],
@@ -72,6 +73,10 @@ const VERDICT_TAIL_BYTES = 100;
 
 /** Returns the verdict that a run got when it was made, or undefined if it has no results. */
 export function readStoredVerdict(runPath: string, files: UploadedFiles): StoredVerdict | undefined {
+  const head = files.get(`${runPath}/page.html`)?.subarray(0, PAGE_HEAD_BYTES);
+  const summary = readSummary(new TextDecoder().decode(head));
+  if (summary !== null && !summary.isRejudged) return summary.outcome;
+  // Maelstrom and earlier releases store no summary.
   if (readStoredPart(runPath, createMemoryFiles(files))?.finding) return "failed";
   const tail = files.get(`${runPath}/results.edn`)?.subarray(-VERDICT_TAIL_BYTES);
   const [, valid = ""] = /:valid\? :?(\w+)\}\s*$/.exec(new TextDecoder().decode(tail)) ?? [];

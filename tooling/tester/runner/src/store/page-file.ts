@@ -1,14 +1,10 @@
 /** Reads a run's stored HTML report. */
 import { existsSync, lstatSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { RunSummary } from "@gossip-glomers/report";
-import { readSummary } from "@gossip-glomers/report/html";
-import { readHead } from "@gossip-glomers/trace/file-system";
+import { PAGE_HEAD_BYTES, type RunSummary, readSummary } from "@gossip-glomers/report";
+import { ifAccessible, readHead } from "@gossip-glomers/trace/file-system";
 
 export const PAGE_FILE = "page.html";
-
-/** Enough of a page's start to contain its summary. */
-const HEAD_BYTES = 8000;
 
 /** Whether Maelstrom wrote more to the run's log after we saved the HTML report. */
 export function isPageOutdated(directory: string): boolean {
@@ -20,10 +16,6 @@ export function isPageOutdated(directory: string): boolean {
 export function readStoredSummary(directory: string): RunSummary | null {
   const page = join(directory, PAGE_FILE);
   if (!lstatSync(page, { throwIfNoEntry: false })?.isFile() || isPageOutdated(directory)) return null;
-  try {
-    return readSummary(readHead(page, HEAD_BYTES));
-  } catch {
-    // The caller can compute the summary, so a damaged page is no error.
-    return null;
-  }
+  // The caller can compute the summary, so an unreadable page is no error.
+  return readSummary(ifAccessible(() => readHead(page, PAGE_HEAD_BYTES)) ?? "");
 }

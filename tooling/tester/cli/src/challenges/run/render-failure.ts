@@ -70,7 +70,15 @@ interface Failure {
 
 type Explanation = Pick<
   Report,
-  "text" | "lead" | "reminder" | "basis" | "condition" | "pageUrl" | "withholdsRemedy" | "wallClockDay"
+  | "text"
+  | "lead"
+  | "busy"
+  | "reminder"
+  | "basis"
+  | "condition"
+  | "pageUrl"
+  | "withholdsRemedy"
+  | "wallClockDay"
 >;
 
 /** Writes the run's HTML report, and returns the text for the terminal. */
@@ -117,6 +125,7 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
   return {
     text: [...preface, text].join("\n\n"),
     lead: addLoggedException(lead, judged, finding),
+    busy: summary.busy,
     reminder,
     basis,
     condition,

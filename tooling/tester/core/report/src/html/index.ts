@@ -1,4 +1,4 @@
 /** Renders self-contained HTML documents. Node only. */
 export { readTitle } from "./document.ts";
 export { type ListedRun, renderRunList, renderRunRows } from "./run-list.ts";
-export { readSummary, renderPage } from "./run-page.ts";
+export { renderPage } from "./run-page.ts";

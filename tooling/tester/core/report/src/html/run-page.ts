@@ -8,7 +8,7 @@ import { gzipSync } from "node:zlib";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { shortenValue } from "../format.ts";
 import type { PageData } from "../page-data.ts";
-import type { RunSummary } from "../summary/run-summary.ts";
+import { renderSummaryElement } from "../summary/summary-element.ts";
 import { assets } from "./assets.ts";
 import { escapeHtml, renderDocument } from "./document.ts";
 
@@ -39,17 +39,6 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
     insertedScriptHashes: [assets.pageScriptHash],
     allowsFetch: false,
   });
-}
-
-/** The summary is near the start of the file, so that the list of runs need not read whole pages. */
-function renderSummaryElement(summary: RunSummary): string {
-  return `<meta name="summary" content="${Buffer.from(JSON.stringify(summary)).toString("base64")}">`;
-}
-
-/** Returns null for a page of an earlier release. `html` may be just the start of the page. */
-export function readSummary(html: string): RunSummary | null {
-  const encoded = /<meta name="summary" content="([^"]*)">/.exec(html)?.[1];
-  return encoded === undefined ? null : JSON.parse(Buffer.from(encoded, "base64").toString());
 }
 
 /** A replacer that shortens long strings, because findings repeat a value many times. Source files stay whole. */

@@ -45,7 +45,7 @@ export interface TestResult {
   /** The most important one comes first. */
   readonly findings: readonly ResultFinding[];
   /** See `RunSummary`. */
-  readonly busy?: string;
+  readonly busy?: string | undefined;
   /** The path of the HTML report. */
   readonly page: string | null;
   /** The run's folder. */

@@ -161,8 +161,10 @@ export function findReason(judged: JudgedRun): Finding | undefined {
   const { findings } = judged;
   const [first] = findings;
   if (interrupted !== null) {
-    // Findings may be artifacts of the interruption, unless a part failed for them or a flood ended the run.
-    if (first !== undefined && (part?.outcome === "failed" || hasLeadingFlood(findings))) return first;
+    // Findings may be artifacts of the interruption, unless a part failed for them, a flood ended the run, or a
+    // node had exited.
+    const isProven = part?.outcome === "failed" || hasLeadingFlood(findings) || first?.kind === "exited";
+    if (first !== undefined && isProven) return first;
     const headline = phrase("run-interrupted", { text: interrupted });
     return plainFinding("interrupted", "error", { headline, because: [phrase("report-covers-part")] });
   }

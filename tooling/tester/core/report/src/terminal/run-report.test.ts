@@ -195,6 +195,17 @@ Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
     expect(text.split("\n").at(-1)).toBe("No verdict: the run did not finish.");
   });
 
+  it("leads with a crash that came before the interruption", () => {
+    const crash = { ...stdoutError, kind: "exited" } as const;
+    const text = renderRunReport(
+      { ...run, valid: "unknown", interrupted: "interrupted by SIGINT", findings: [crash] },
+      { store, colours: false },
+    );
+    const [lead, ...rest] = text.split("\n");
+    expect(lead).toContain(crash.story.headline);
+    expect(rest.join("\n")).toContain("interrupted by SIGINT");
+  });
+
   it("ends by saying that a node exited, even if the history is valid", () => {
     const text = renderRunReport({ ...run, status: "crashed" }, { store, colours: false });
     expect(text.split("\n").at(-1)).toMatch(/^A node exited: .*255/);
