@@ -1,4 +1,5 @@
 /** Reads uploaded files into memory, and replaces archives by their contents. */
+import { PAGE_HEAD_BYTES } from "@gossip-glomers/report";
 import { Gunzip, unzipSync } from "fflate";
 import { parseTar } from "nanotar";
 import type { UploadedFiles } from "./uploaded-files.ts";
@@ -35,6 +36,8 @@ export async function unpackFiles(files: readonly NamedFile[]): Promise<Uploaded
 }
 
 async function addFile(contents: Map<string, Uint8Array>, path: string, bytes: Uint8Array): Promise<void> {
+  // The menu of runs shows the outcome that a run's page stores near its start.
+  if (path.endsWith("/page.html")) contents.set(path, bytes.slice(0, PAGE_HEAD_BYTES));
   if (IGNORED_PATH.test(path)) return;
   if (UNSUPPORTED_ARCHIVE.test(path)) throw new Error("only .zip, .tar and .tar.gz archives are supported");
   if (path.endsWith(".zip")) await addZip(contents, bytes);

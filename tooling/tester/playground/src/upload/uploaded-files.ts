@@ -1,6 +1,6 @@
 /** Finds the runs among uploaded files. */
 import { readStoredPart, SHRUNK_FOLDER } from "@gossip-glomers/engine/stored";
-import { PAGE_HEAD_BYTES, type RunSummary, readSummary } from "@gossip-glomers/report";
+import { type RunSummary, readSummary } from "@gossip-glomers/report";
 import {
   createMemoryFiles,
   isAbortedRun,
@@ -73,8 +73,7 @@ const VERDICT_TAIL_BYTES = 100;
 
 /** Returns the verdict that a run got when it was made, or undefined if it has no results. */
 export function readStoredVerdict(runPath: string, files: UploadedFiles): StoredVerdict | undefined {
-  const head = files.get(`${runPath}/page.html`)?.subarray(0, PAGE_HEAD_BYTES);
-  const summary = readSummary(new TextDecoder().decode(head));
+  const summary = readSummary(new TextDecoder().decode(files.get(`${runPath}/page.html`)));
   if (summary !== null && !summary.isRejudged) return summary.outcome;
   // Maelstrom and earlier releases store no summary.
   if (readStoredPart(runPath, createMemoryFiles(files))?.finding) return "failed";
