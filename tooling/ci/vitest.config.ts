@@ -14,9 +14,7 @@ function selectTests(mode: string): TierSettings {
   const task = withOwnDurationsFile(slow, mode);
   if (mode === "docs")
     return { ...task, include: [DOCUMENT_TESTS], exclude: [...slow.exclude, COMMAND_TESTS] };
-  if (mode.startsWith("pages-")) {
-    return { ...task, include: [COMMAND_TESTS], env: { ...slow.env, PAGES_TASK: `test:${mode}` } };
-  }
+  if (mode === "pages-manual") return { ...task, include: [COMMAND_TESTS] };
   return selectTier(mode);
 }
 

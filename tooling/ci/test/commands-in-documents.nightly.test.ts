@@ -1,4 +1,4 @@
-/** The commands in the write-ups, including the official tests that the slow tier shortens. */
+/** The commands in the write-ups, which make dozens of official tests. */
 import { WRITE_UPS_TASK } from "./page-tasks.ts";
 import { createReadersProject, testPages } from "./run-pages.ts";
 

@@ -37,7 +37,9 @@ test("a definition leads from a solution to the library's source", async () => {
   expect(files).toEqual(["packages/protocol/src/node/node.ts"]);
 });
 
-test("the references to the library's Node include every solution, and the tooling", async () => {
+test("the references to the library's Node include every solution, and the tooling", {
+  tags: "nightly",
+}, async () => {
   const files = await locate("references", "packages/protocol/src/node/node.ts", "Node {");
   const folders = listPackages(root)
     .map(({ path }) => path)

@@ -24,7 +24,7 @@ export const pages: readonly Page[] = documents
   .filter(({ steps }) => steps.length > 0);
 
 export const MANUAL_TASK = "test:pages-manual";
-export const WRITE_UPS_TASK = "test:pages-write-ups";
+export const WRITE_UPS_TASK = "test:write-ups";
 
 /** Its pages start processes on the real clock: with `--bin`, or to confirm a crash. */
 export const REAL_TIME_TASK = "test:real";

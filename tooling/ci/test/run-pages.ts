@@ -125,8 +125,8 @@ function copyPackages(folder: string): void {
 export async function checkPage(
   { path, text }: Document,
   { scratch, env }: Project,
-  steps: readonly Step[] = parseSteps(text),
 ): Promise<readonly string[]> {
+  const steps = parseSteps(text);
   const script = PRELUDE + steps.map(renderStep).join("\n");
   const folder = join(scratch, path.replaceAll("/", "-"));
   mkdirSync(folder);
@@ -163,7 +163,7 @@ export async function checkPage(
 }
 
 /** Defines a test for each page of a Turborepo task. */
-export function testPages(task: string, project: Project, adaptStep = (step: Step): Step => step): void {
+export function testPages(task: string, project: Project): void {
   test.for(listPages(task))(
     "the commands in $path run, and print its samples",
     { timeout: GO_BUILD_TIMEOUT_MS },
@@ -174,7 +174,7 @@ export function testPages(task: string, project: Project, adaptStep = (step: Ste
       skip(!canTestRust && lines.some((line) => line.startsWith("cargo ")));
       // A write-up makes many official tests, and shows only their figures.
       if (page.path.startsWith("packages/")) skipPagesOfValidRuns();
-      const problems = await checkPage(page, project, page.steps.map(adaptStep));
+      const problems = await checkPage(page, project);
       expect(problems.length, problems.join("\n")).toBe(0);
     },
   );

@@ -91,15 +91,6 @@ export function acceptsExitCodes({ fails, samples }: Step, codes: readonly numbe
   return codes.every((code) => code <= LAST_VERDICT_CODE);
 }
 
-/**
- * Drops the samples of a block that passes a challenge, so that its run is shortened. Such a run makes the
- * official test and all extra tests, and takes seconds.
- */
-export function shortenPassingChallenge(step: Step): Step {
-  const isChallenge = step.commands.every((line) => line.startsWith("./glomers challenges "));
-  return isChallenge && !step.fails ? { ...step, samples: [] } : step;
-}
-
 export function parseExcerpts(page: string): readonly Excerpt[] {
   return parseBlocks(page)
     .filter(({ label }) => label.startsWith(EXCERPT_PREFIX))

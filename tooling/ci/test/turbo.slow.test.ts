@@ -66,7 +66,7 @@ test.each([
   ["packages/protocol/docs/messages.md", "cli#manuals"],
   ["packages/kv-client/README.md", "glomers#manuals"],
   ["packages/kafka/src/parts/5a.ts", "playground#build"],
-  ["packages/g-counter/attempts/compare-and-set.ts", "ci#test:pages-write-ups"],
+  ["packages/g-counter/attempts/compare-and-set.ts", "ci#test:write-ups"],
   ["packages/kafka/src/parts/5a.ts", "ci#test:write-ups"],
   ["tooling/tester/languages/templates/files/library/guide.md", "cli#build"],
   ["tooling/tester/languages/templates/files/library/guide.md", "playground#build"],
@@ -115,12 +115,14 @@ test.each([
 test.each([
   ["docs/internals/releasing.md", []],
   ["docs/guides/debug.md", ["ci#test:real"]],
-  ["packages/kafka/README.md", ["ci#test:pages-write-ups", "ci#test:write-ups"]],
+  ["packages/kafka/README.md", ["ci#test:write-ups"]],
 ])("editing %s reruns only the checks of all pages, and %j", (page, ownTasks) => {
   expect(filterReruns(page, /^(?!kafka#test)/)).toEqual(["ci#test", "ci#test:docs", ...ownTasks]);
 });
 
-test("a build hashes its sources in a download that another repository ignores", async () => {
+test("a build hashes its sources in a download that another repository ignores", {
+  tags: "nightly",
+}, async () => {
   const outer = createProject({ ".gitignore": "download/" });
   execFileSync("git", ["init", "--quiet"], { cwd: outer });
   const download = join(outer, "download");

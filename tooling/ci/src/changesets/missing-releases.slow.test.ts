@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { publishedPackages, readManifest } from "@gossip-glomers/release/published";
 import { getPackages } from "@manypkg/get-packages";
@@ -80,7 +81,9 @@ test("a change to a private package needs only a changeset for glomers", async (
   expect(await listMissing()).toEqual([]);
 });
 
-test("a changeset for glomers appears once in its changelog, and the CLI gets the new version", () => {
+test("a changeset for glomers appears once in its changelog, and the CLI gets the new version", {
+  tags: "nightly",
+}, () => {
   addChangeset("glomers");
   makeVersionsIn(copy);
   const changelog = readFileSync(join(copy, "tooling/glomers/CHANGELOG.md"), "utf8");
@@ -131,14 +134,18 @@ function makeVersionsIn(clone: string): string {
   return readFileSync(join(clone, "packages/echo/CHANGELOG.md"), "utf8");
 }
 
-test("a patch of a solution raises only that solution, and the CLI, which bundles it", () => {
+test("a patch of a solution raises only that solution, and the CLI, which bundles it", {
+  tags: "nightly",
+}, () => {
   addChangeset("@gossip-glomers/kafka");
   makeVersionsIn(copy);
   const raised = publishedPackages(copy).filter(({ manifest }) => manifest.version !== "1.0.0");
   expect(raised.map(({ folder }) => basename(folder)).sort()).toEqual(["glomers", "kafka"]);
 });
 
-test("the changelog of a first version has only its changeset, without a commit or a new peer", () => {
+test("the changelog of a first version has only its changeset, without a commit or a new peer", {
+  tags: "nightly",
+}, () => {
   const manifest = { ...readManifest(join(copy, "packages/echo/package.json")), version: "0.0.0" };
   rmSync(join(copy, "packages/echo/CHANGELOG.md"));
   change("packages/echo/package.json", JSON.stringify(manifest));
@@ -149,7 +156,9 @@ test("the changelog of a first version has only its changeset, without a commit 
   );
 });
 
-test("the root's script deepens a shallow checkout, so that the changelog names the commit", () => {
+test("the root's script deepens a shallow checkout, so that the changelog names the commit", {
+  tags: "nightly",
+}, () => {
   addChangeset("@gossip-glomers/echo");
   const hash = execFileSync("git", ["rev-parse", "HEAD"], { cwd: copy, encoding: "utf8" }).slice(0, 7);
   change("README.md");
@@ -157,7 +166,9 @@ test("the root's script deepens a shallow checkout, so that the changelog names 
   expect(makeVersionsIn(join(copy, "checkout"))).toContain(`${hash}: Fix a bug.`);
 });
 
-test("the root's script makes versions in a clone of a shallow checkout, which cannot be deepened", () => {
+test("the root's script makes versions in a clone of a shallow checkout, which cannot be deepened", {
+  tags: "nightly",
+}, () => {
   addChangeset("@gossip-glomers/echo");
   runGit("clone", "--depth", "1", pathToFileURL(copy).href, "checkout");
   runGit("clone", "checkout", "clone");
@@ -166,8 +177,10 @@ test("the root's script makes versions in a clone of a shallow checkout, which c
 
 test.each([
   ["packages/protocol", "@gossip-glomers/protocol"],
-  ["packages/kafka", "@gossip-glomers/kafka"],
-  ["tooling/tester/core/checkers", "glomers"],
+  ...includeIfNightly(
+    ["packages/kafka", "@gossip-glomers/kafka"],
+    ["tooling/tester/core/checkers", "glomers"],
+  ),
 ])("the suggested changeset for %s names only %s, and is enough", async (folder, name) => {
   change(`${folder}/src/index.ts`);
   expect(listPackagesToName(copy, await findMissingReleases(copy))).toEqual([name]);
@@ -210,7 +223,7 @@ test("an empty changeset covers its whole pull request, but not the next one", a
   expect(await listMissing()).toEqual(["glomers", "txn"]);
 });
 
-test("an empty changeset does not cover a new package", async () => {
+test("an empty changeset does not cover a new package", { tags: "nightly" }, async () => {
   change("packages/new/package.json", '{ "name": "@gossip-glomers/new", "version": "0.0.0" }');
   writeEmptyChangeset();
   expect(await listMissing()).toEqual(["new"]);
@@ -218,17 +231,19 @@ test("an empty changeset does not cover a new package", async () => {
 
 test.each([
   { folder: "packages/protocol", field: "devDependencies", key: "zod", needsChangeset: false },
-  { folder: "tooling/tester/cli", field: "devDependencies", key: "axe-core", needsChangeset: false },
-  {
-    folder: "tooling/tester/languages/javascript",
-    field: "dependencies",
-    key: "acorn",
-    needsChangeset: false,
-  },
-  { folder: "tooling/tester/languages/host", field: "dependencies", key: "added", needsChangeset: true },
   { folder: "packages/protocol", field: "dependencies", key: "zod", needsChangeset: true },
-  { folder: "packages/protocol", field: "peerDependencies", key: "zod", needsChangeset: true },
-  { folder: "packages/protocol", field: "exports", key: "./added", needsChangeset: true },
+  ...includeIfNightly(
+    { folder: "tooling/tester/cli", field: "devDependencies", key: "axe-core", needsChangeset: false },
+    {
+      folder: "tooling/tester/languages/javascript",
+      field: "dependencies",
+      key: "acorn",
+      needsChangeset: false,
+    },
+    { folder: "tooling/tester/languages/host", field: "dependencies", key: "added", needsChangeset: true },
+    { folder: "packages/protocol", field: "peerDependencies", key: "zod", needsChangeset: true },
+    { folder: "packages/protocol", field: "exports", key: "./added", needsChangeset: true },
+  ),
 ])("setting $key in $field of $folder needs a changeset: $needsChangeset", async (edit) => {
   const path = join(edit.folder, "package.json");
   const manifest = JSON.parse(readFileSync(join(copy, path), "utf8"));

@@ -26,7 +26,7 @@ export function configureCliTests(mode: string): ViteUserConfig {
       ...tier,
       env: { ...tier.env, ...createCliEnvironment() },
       // Use all cores for long tests, because the CLI has most of them, and they finish last.
-      maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
+      maxWorkers: mode === "quick" ? 1 : availableParallelism(),
       pool: "forks",
       execArgv: [...SHORT_RUN_FLAGS, "--min-semi-space-size=32"],
       globalSetup: [globalSetup, join(import.meta.dirname, "copy-fixtures.ts")],
