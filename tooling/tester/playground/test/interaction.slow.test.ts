@@ -8,7 +8,15 @@ import { getStep } from "../src/lessons/steps.ts";
 import { decodeLink, encodeLink } from "../src/workspace/share-link.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
 import { NEVER_RECEIVED } from "./expected-failures.ts";
-import { browserTest, openIsolatedPage, openPage, PAGE_URL, readCode, waitForStatus } from "./page.ts";
+import {
+  browserTest,
+  IDLE_PAGE_URL,
+  openIsolatedPage,
+  openPage,
+  PAGE_URL,
+  readCode,
+  waitForStatus,
+} from "./page.ts";
 import { RELEASED_LINKS } from "./released-links.ts";
 
 const hasFocusWithin = (page: Page, selector: string): Promise<boolean> =>
@@ -104,7 +112,7 @@ browserTest(
 );
 
 browserTest("code survives back, forward, reload and a shared link", async () => {
-  const { page } = await openPage(`${PAGE_URL}#1`);
+  const { page } = await openPage(`${IDLE_PAGE_URL}#1`);
   await page.getByRole("button", { name: "2 Unique IDs" }).click();
   await page.getByRole("heading", { name: "Generate unique IDs" }).waitFor();
   await page.locator(".cm-content").click();
@@ -125,18 +133,21 @@ browserTest("code survives back, forward, reload and a shared link", async () =>
 });
 
 browserTest("a link that opens in the same tab leaves the learner's saved code alone", async () => {
-  const { page } = await openPage(`${PAGE_URL}#1`);
+  const { page } = await openPage(`${IDLE_PAGE_URL}#1`);
   await page.locator(".cm-content").click();
   await page.keyboard.press("ControlOrMeta+Home");
   await page.keyboard.insertText("// mine\n");
   const workspace = createWorkspace(getStep("1"));
-  await page.goto(`${PAGE_URL}${await encodeLink({ ...workspace, code: `// theirs\n${workspace.code}` })}`);
+  await page.goto(
+    `${IDLE_PAGE_URL}${await encodeLink({ ...workspace, code: `// theirs\n${workspace.code}` })}`,
+  );
   await page.locator(".cm-line", { hasText: "// theirs" }).waitFor();
   expect(await page.evaluate(() => localStorage.getItem("glomers editor 1"))).toContain("// mine");
 });
 
 browserTest(
   "JavaScript that an earlier release saved opens, runs, and leaves the learner's node alone",
+  { tags: "nightly" },
   async () => {
     const { code = "" } = (await decodeLink(RELEASED_LINKS.solutionOf3c)) ?? {};
     const { page, errors } = await openPage(`${PAGE_URL}#3c`);
@@ -158,7 +169,7 @@ browserTest(
 
 browserTest("a phone shows the name, Share and the current challenge without scrolling", async () => {
   const width = 390;
-  const { page } = await openIsolatedPage(`${PAGE_URL}#6a`, { viewport: { width, height: 844 } });
+  const { page } = await openIsolatedPage(`${IDLE_PAGE_URL}#6a`, { viewport: { width, height: 844 } });
   for (const text of ["Gossip Glomers", "Share", "Download project", "6 Transactions"]) {
     const element = page.locator(".top-bar").getByText(text, { exact: true });
     await expect
@@ -173,6 +184,7 @@ browserTest("a phone shows the name, Share and the current challenge without scr
 
 browserTest(
   "on a laptop, the next hint is in view below the longest tasks, and so is each new hint",
+  { tags: "nightly" },
   async () => {
     const { page } = await openIsolatedPage("about:blank", { viewport: { width: 1366, height: 800 } });
     const isUncovered = (selector: string): Promise<boolean> =>
@@ -180,7 +192,7 @@ browserTest(
         const { left, bottom } = element.getBoundingClientRect();
         return element.contains(document.elementFromPoint(left + 5, bottom - 3));
       });
-    for (const stepId of ["3d", ...includeIfNightly("3e")]) {
+    for (const stepId of ["3d", "3e"]) {
       await page.goto(`${PAGE_URL}#${stepId}`);
       await page.locator(".steps [aria-current]", { hasText: stepId }).waitFor();
       await page.locator(".lesson .aside").waitFor();
@@ -194,7 +206,7 @@ browserTest(
 );
 
 browserTest("on a small laptop, the requirements are in view, and the panes can be resized", async () => {
-  const { page, errors } = await openIsolatedPage(`${PAGE_URL}#3d`, {
+  const { page, errors } = await openIsolatedPage(`${IDLE_PAGE_URL}#3d`, {
     viewport: { width: 1366, height: 650 },
   });
   const measure = (selector: string): Promise<DOMRect> =>
@@ -233,6 +245,8 @@ browserTest("on a small laptop, the requirements are in view, and the panes can 
 
 const AXE_PATH = createRequire(import.meta.url).resolve("axe-core");
 
+type State = readonly [name: string, enter: () => Promise<unknown>];
+
 browserTest("axe finds no accessibility violation in any state of the page", async () => {
   // The page's Content Security Policy would block axe.
   const { page } = await openIsolatedPage(`${PAGE_URL}#3c`, { bypassCSP: true });
@@ -249,9 +263,11 @@ browserTest("axe finds no accessibility violation in any state of the page", asy
     }, runOnly);
   const press = (name: string): Promise<void> =>
     page.getByRole("button", { name, exact: true }).last().click();
-  const states: readonly (readonly [name: string, enter: () => Promise<unknown>])[] = [
+  const firstStates: readonly State[] = [
     ["a failing run", () => page.locator(".cm-line.has-note").waitFor()],
     ["dark", () => page.emulateMedia({ colorScheme: "dark" })],
+  ];
+  const furtherStates: readonly State[] = [
     ["the reference and the settings", () => press("Reference").then(() => press("Settings"))],
     [
       "the list of versions",
@@ -282,7 +298,7 @@ browserTest("axe finds no accessibility violation in any state of the page", asy
       },
     ],
   ];
-  for (const [name, enter] of states) {
+  for (const [name, enter] of [...firstStates, ...includeIfNightly(...furtherStates)]) {
     await enter();
     // Only the colours differ from the state before.
     const rules = name === "dark" ? ["color-contrast", "link-in-text-block"] : undefined;

@@ -11,6 +11,10 @@ import { onTestFinished, test } from "vitest";
 const PAGE_FILE = `${import.meta.dirname}/../dist/index.html`;
 export const PAGE_URL = pathToFileURL(PAGE_FILE).href;
 
+const WITHOUT_RUNS = "?without-runs";
+/** The page with workers that never answer, for tests that are not about runs. Each edit would start a costly one. */
+export const IDLE_PAGE_URL = `${PAGE_URL}${WITHOUT_RUNS}`;
+
 export const browserTest: typeof test.skip = test.skipIf(!hasBrowser);
 
 export interface OpenedPage {
@@ -52,6 +56,7 @@ async function resetPage(page: Page): Promise<void> {
 async function createPage(options: BrowserContextOptions): Promise<Page> {
   const context = await createBrowserContext(options);
   await context.addInitScript(suspendRunTimeouts);
+  await context.addInitScript(muteWorkers, WITHOUT_RUNS);
   return context.newPage();
 }
 
@@ -70,6 +75,11 @@ function suspendRunTimeouts(): void {
     if (!(message instanceof Blob)) return postMessage.call(this, message);
     postMessage.call(this, new Blob(["performance.now = () => 0;\n", message], { type: message.type }));
   };
+}
+
+/** Runs in the page. Drops all messages to workers if the URL has this query. */
+function muteWorkers(query: string): void {
+  if (location.search === query) Worker.prototype.postMessage = () => {};
 }
 
 async function navigate(page: Page, url: string): Promise<OpenedPage> {

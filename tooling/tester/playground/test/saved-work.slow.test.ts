@@ -9,6 +9,7 @@ import { encodeLink } from "../src/workspace/share-link.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
 import {
   browserTest,
+  IDLE_PAGE_URL,
   openIsolatedPage,
   openPage,
   PAGE_URL,
@@ -48,7 +49,7 @@ async function setField(page: Page, label: string, text: string): Promise<void> 
 }
 
 browserTest("code is restored after an edited solution, a reset and an edited link", async () => {
-  const { page, errors } = await openPage(`${PAGE_URL}#1`);
+  const { page, errors } = await openPage(`${IDLE_PAGE_URL}#1`);
   await prependText(page, "// mine\n");
   await page.getByRole("button", { name: "Show a solution" }).dblclick();
   await expect.poll(() => readCode(page)).toBe(getSolution(getStep("1")));
@@ -56,7 +57,9 @@ browserTest("code is restored after an edited solution, a reset and an edited li
   await replaceCode(page, "Reset code");
   await expectToRestore(page, "// mine");
 
-  await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(getStep("1")), code: "// theirs" })}`);
+  await page.goto(
+    `${IDLE_PAGE_URL}${await encodeLink({ ...createWorkspace(getStep("1")), code: "// theirs" })}`,
+  );
   await page.getByText("You opened a link.").waitFor();
   await prependText(page, "// comment\n");
   await page.reload();
@@ -69,7 +72,7 @@ browserTest("code is restored after an edited solution, a reset and an edited li
   expect(errors).toEqual([]);
 });
 
-browserTest("the versions of two tabs can both be restored", async () => {
+browserTest("the versions of two tabs can both be restored", { tags: "nightly" }, async () => {
   const { baseUrl, close } = await servePage();
   const { page: first } = await openIsolatedPage(`${baseUrl}#1`);
   onTestFinished(() => first.context().close().then(close));
@@ -84,7 +87,7 @@ browserTest("the versions of two tabs can both be restored", async () => {
 });
 
 browserTest("if the browser refuses to save, the page says so and keeps the code in memory", async () => {
-  const { page, errors } = await openIsolatedPage(`${PAGE_URL}#1`);
+  const { page, errors } = await openIsolatedPage(`${IDLE_PAGE_URL}#1`);
   onTestFinished(() => page.context().close());
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {

@@ -80,17 +80,21 @@ browserTest("the page recovers from a storm, an unhandled rejection and a mispla
   expect(errors).toEqual([]);
 });
 
-browserTest("an rpc that is retried for ever because of a slip is stopped at the slip", async () => {
-  const code = editSolution("3c", [
-    "src) sendUntilAcknowledged(neighbour,",
-    "src) sendUntilAcknowledged(neighbours,",
-  ]);
-  const { page } = await openPage(
-    `${PAGE_URL}${await encodeLink({ ...createWorkspace(getStep("3c")), code })}`,
-  );
-  await page.locator(".explanation", { hasText: "The destination must be one name" }).waitFor();
-  await page.locator(".cm-line.has-note", { hasText: "sendUntilAcknowledged(neighbours" }).waitFor();
-});
+browserTest(
+  "an rpc that is retried for ever because of a slip is stopped at the slip",
+  { tags: "nightly" },
+  async () => {
+    const code = editSolution("3c", [
+      "src) sendUntilAcknowledged(neighbour,",
+      "src) sendUntilAcknowledged(neighbours,",
+    ]);
+    const { page } = await openPage(
+      `${PAGE_URL}${await encodeLink({ ...createWorkspace(getStep("3c")), code })}`,
+    );
+    await page.locator(".explanation", { hasText: "The destination must be one name" }).waitFor();
+    await page.locator(".cm-line.has-note", { hasText: "sendUntilAcknowledged(neighbours" }).waitFor();
+  },
+);
 
 browserTest("an uncaught rpc timeout is marked, with advice", async () => {
   const step = getStep("3c");
@@ -103,39 +107,44 @@ browserTest("an uncaught rpc timeout is marked, with advice", async () => {
   await page.locator(".cm-line.has-note", { hasText: "node.rpc(" }).waitFor();
 });
 
-browserTest("a slow run hides the last result, and a failed extra test can be shown", async () => {
-  const step = getStep("3d");
-  const { page, errors } = await openPage(`${PAGE_URL}#3d`);
-  await waitForStatus(page, /the limit is 30/);
-  // The worker never receives the next request, so the run is slow on any machine.
-  await page.evaluate(() => {
-    const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = function (message: unknown) {
-      const isWorkerScript = message instanceof Blob;
-      if (isWorkerScript) postMessage.call(this, message);
-      else Object.assign(Worker.prototype, { postMessage });
-    };
-  });
-  await page.getByRole("button", { name: "Settings" }).click();
-  await page.getByRole("button", { name: "New seed" }).click();
-  const running = page.locator(".explanation", { hasText: /^Running 25 nodes for 3 seconds …$/ });
-  await page.locator("body", { has: running, hasNot: page.locator(".limits b") }).waitFor();
-  const code = editSolution("3d", ...SEND_ONCE);
-  // One second is enough, and takes a third of the time.
-  const options = withOption(step.options, "--time-limit", "1");
-  await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);
-  await page.getByRole("button", { name: "Show that run" }).click();
-  await page.locator(".grade", { hasText: "n0 is partitioned from the other nodes" }).waitFor();
-  await page.locator(".explanation h1", { hasText: NEVER_RECEIVED }).waitFor();
-  await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();
-  await page.getByRole("button", { name: "Remove partition" }).click();
-  await page.getByRole("button", { name: "Show that run" }).click();
-  await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
-  expect(errors).toEqual([]);
-});
+browserTest(
+  "a slow run hides the last result, and a failed extra test can be shown",
+  { tags: "nightly" },
+  async () => {
+    const step = getStep("3d");
+    const { page, errors } = await openPage(`${PAGE_URL}#3d`);
+    await waitForStatus(page, /the limit is 30/);
+    // The worker never receives the next request, so the run is slow on any machine.
+    await page.evaluate(() => {
+      const { postMessage } = Worker.prototype;
+      Worker.prototype.postMessage = function (message: unknown) {
+        const isWorkerScript = message instanceof Blob;
+        if (isWorkerScript) postMessage.call(this, message);
+        else Object.assign(Worker.prototype, { postMessage });
+      };
+    });
+    await page.getByRole("button", { name: "Settings" }).click();
+    await page.getByRole("button", { name: "New seed" }).click();
+    const running = page.locator(".explanation", { hasText: /^Running 25 nodes for 3 seconds …$/ });
+    await page.locator("body", { has: running, hasNot: page.locator(".limits b") }).waitFor();
+    const code = editSolution("3d", ...SEND_ONCE);
+    // One second is enough, and takes a third of the time.
+    const options = withOption(step.options, "--time-limit", "1");
+    await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);
+    await page.getByRole("button", { name: "Show that run" }).click();
+    await page.locator(".grade", { hasText: "n0 is partitioned from the other nodes" }).waitFor();
+    await page.locator(".explanation h1", { hasText: NEVER_RECEIVED }).waitFor();
+    await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();
+    await page.getByRole("button", { name: "Remove partition" }).click();
+    await page.getByRole("button", { name: "Show that run" }).click();
+    await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
+    expect(errors).toEqual([]);
+  },
+);
 
 browserTest(
   "grading outlives leaving the step, a solved step stays solved, and an edit ends a preview",
+  { tags: "nightly" },
   async () => {
     const { page, errors } = await openPage(`${PAGE_URL}#3a`);
     // The page clicks by itself, because a click from the test might come after grading has ended.

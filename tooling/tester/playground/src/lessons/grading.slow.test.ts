@@ -43,13 +43,25 @@ test.each(STEPS)("step $id accepts its solution", async ({ id }) => {
   expect(await grade(id, editSolution(id))).toEqual({ failure: null, warning: null });
 });
 
-test.each(STEPS)("step $id accepts a node that follows its last hint", async (step) => {
+test.each(STEPS)("the short run of step $id accepts the nodes that follow the last hints", async (step) => {
+  for (const code of [followGuide(step), followOutline(step)]) {
+    const workspace = { ...createWorkspace(step), code };
+    const response = await runWorkspace(workspace, { isGrading: true });
+    expect(mayPass(workspace, response), describeFailure(response) ?? "").toBe(true);
+  }
+});
+
+test.each(STEPS)("step $id accepts a node that follows its last hint", { tags: "nightly" }, async (step) => {
   expect((await grade(step.id, followGuide(step))).failure).toBeNull();
 });
 
-test.each(STEPS)("step $id accepts a node that follows the terminal's last hint", async (step) => {
-  expect((await grade(step.id, followOutline(step))).failure).toBeNull();
-});
+test.each(STEPS)(
+  "step $id accepts a node that follows the terminal's last hint",
+  { tags: "nightly" },
+  async (step) => {
+    expect((await grade(step.id, followOutline(step))).failure).toBeNull();
+  },
+);
 
 test.each(WRONG_SOLUTIONS)(
   "step $step rejects a node that $mistake",

@@ -125,6 +125,13 @@ describe("the marked line", () => {
     expect(markedLine).toContain("sendUntilAcknowledged(message)");
   });
 
+  test("of an invalid destination is shown although the rpc is retried for ever", async () => {
+    const edit: Edit = ["src) sendUntilAcknowledged(neighbour,", "src) sendUntilAcknowledged(neighbours,"];
+    const { headline, markedLine } = await explainSolution("3c", edit);
+    expect(headline).toMatch(/^The destination must be one name/);
+    expect(markedLine).toContain("sendUntilAcknowledged(neighbours");
+  });
+
   test("of an invalid destination is shown although a catch callback swallows the error", async () => {
     const edit: Edit = ["src) sendUntilAcknowledged(neighbour,", "src) sendUntilAcknowledged(neighbours,"];
     const { headline, markedLine } = await explainSolution("3c", edit, [/\.catch.*/, ".catch(() => {});"]);
