@@ -3,16 +3,25 @@
  * `grading.slow.test.ts` tests the same for its grading, and `course.nightly.test.ts` runs every combination.
  */
 import { followOutline, listBrokenNodes, STEPS } from "@gossip-glomers/playground/testing";
-import { test } from "vitest";
+import { expect, test } from "vitest";
 import { expectConditionInTerminal, expectPassInTerminal } from "./grade.ts";
 
-// The other parts' official tests send 1,000 requests a second. `grading.slow.test.ts` runs them shortened.
-const lightSteps = STEPS.filter(({ id }) => /^[134]/.test(id));
+// `grading.slow.test.ts` makes a short run of every step's outline.
+const lightSteps = STEPS.filter(({ id }) => ["1", "3b"].includes(id));
 
-// Skip 3d, whose runs cost the most. 3e has the same conditions.
-const brokenNodes = listBrokenNodes().filter(({ step }) => step !== "3d");
-const oneForEachCondition = brokenNodes.filter(
-  (node) => node === brokenNodes.find(({ condition }) => condition === node.condition),
+/** One condition of a workload, and those that runs break in other ways. A limit needs a costly run of 25 nodes. */
+const CONDITIONS = [
+  "echo",
+  "protocol",
+  "no-crash",
+  "no-storm",
+  "availability",
+  "own-values",
+  "own-transactions",
+];
+const brokenNodes = listBrokenNodes();
+const oneForEachCondition = CONDITIONS.map(
+  (id) => brokenNodes.find(({ condition }) => condition === id) ?? expect.unreachable(`no node breaks ${id}`),
 );
 
 test.each(lightSteps)("a node that follows the last hint passes $id", (step) =>
