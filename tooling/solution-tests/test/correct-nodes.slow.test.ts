@@ -14,6 +14,7 @@ import {
   Swarm,
   type SweepFault,
 } from "@gossip-glomers/cli/testing/internals";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { server as echo } from "@gossip-glomers/echo";
 import { buildTestCommand, parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
 import { server as gCounter } from "@gossip-glomers/g-counter";
@@ -25,7 +26,7 @@ import { expect, test } from "vitest";
 
 type Server = (node: Node) => void;
 
-const SEEDS = [1, 2, 3];
+const SEEDS = [1, ...includeIfNightly(2, 3)];
 const NETWORK_FAULTS = SWEEP_FAULTS.filter((fault) => !OPT_IN_FAULTS.includes(fault));
 const WITH_KILLS: readonly SweepFault[] = [...NETWORK_FAULTS, "kill"];
 const READ_COMMITTED = ["--consistency-models", "read-committed"];

@@ -1,15 +1,16 @@
 import { createServer, server } from "@gossip-glomers/broadcast";
 import { simulate } from "@gossip-glomers/cli/simulate";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { expect, test } from "vitest";
 
 const FAULTS = ["partition", "one-way", "pause", "loss", "duplicate", "reorder", "slow"] as const;
 
 test("every value reaches every node, despite network faults and pauses", async () => {
-  await simulate(server, { workload: "broadcast", faults: FAULTS, seeds: 10 });
+  const sweep = { workload: "broadcast", faults: FAULTS } as const;
+  await simulate(server, { ...sweep, seeds: [1, 2, 3, ...includeIfNightly(4, 5, 6, 7, 8, 9, 10)] });
   await simulate(createServer({ profile: "frugal" }), {
-    workload: "broadcast",
-    faults: FAULTS,
-    seeds: 5,
+    ...sweep,
+    seeds: [1, 2, ...includeIfNightly(3, 4, 5)],
   });
 });
 
@@ -24,7 +25,7 @@ test.each([
       nodes: 25,
       latency: 100,
       rate: 100,
-      seeds: 2,
+      seeds: [1, ...includeIfNightly(2)],
       options: "--jitter",
     } as const;
     await simulate(createServer({ profile: target.profile }), load, ({ messagesPerOperation, latency }) => {
@@ -57,7 +58,7 @@ test("with --jitter, part 3e gets the figures that Maelstrom 0.2.4 measured", as
     latency: 100,
     rate: 100,
     timeLimit: 20,
-    seeds: 5,
+    seeds: [1, ...includeIfNightly(2, 3, 4, 5)],
   } as const;
   const options = "--concurrency 1n --jitter";
   await simulate(createServer({ part: "3e" }), { ...load, options }, ({ messagesPerOperation, latency }) => {
@@ -132,9 +133,13 @@ test.each(["3c", "3d", "3e"] as const)("part %s stops resending on a slow networ
 
 test("after a partition, nodes return to a single hub and the message cost stays low", async () => {
   const load = { workload: "broadcast", nodes: 10, latency: 100, rate: 50, timeLimit: 20 } as const;
-  await simulate(server, { ...load, seeds: 3, script: "1-4s cut n0" }, ({ messagesPerOperation }) => {
-    expect(messagesPerOperation).toBeLessThanOrEqual(2);
-  });
+  await simulate(
+    server,
+    { ...load, seeds: [1, ...includeIfNightly(2, 3)], script: "1-4s cut n0" },
+    ({ messagesPerOperation }) => {
+      expect(messagesPerOperation).toBeLessThanOrEqual(2);
+    },
+  );
 });
 
 test("a restarted hub recovers all values", async () => {
