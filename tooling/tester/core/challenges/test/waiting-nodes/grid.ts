@@ -14,10 +14,13 @@ import { createWaitingServer, DURATIONS, OCCASIONS, PEERS, type Wait } from "./s
 /** The official parts whose official test has partitions. */
 const PARTITIONED_PARTS = PARTS.filter((part) => part.limit !== null && hasPartitions(part));
 
-export function testGrid(seeds: readonly number[]): void {
+/** @param quarters - which quarters of the grid to test. Each has every part, and every wait in some part. */
+export function testGrid(seeds: readonly number[], quarters: readonly number[] = [0, 1, 2, 3]): void {
   describe.each(PARTITIONED_PARTS)("in the partition runs of $id, a node that waits", (part) => {
     const runs = planRuns(part).filter(({ name }) => name.endsWith("partition"));
-    for (const wait of listWaits()) {
+    for (const [index, wait] of [...listWaits()].entries()) {
+      const quarter = (index + PARTITIONED_PARTS.indexOf(part)) % 4;
+      if (!quarters.includes(quarter)) continue;
       if (isUndecided(part, wait)) continue;
       const isCorrect = isAllowed(part, wait);
       const verdict = isCorrect ? "passes" : "fails";
