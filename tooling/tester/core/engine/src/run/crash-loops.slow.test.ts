@@ -75,7 +75,7 @@ async function retry({
 
 const BODIES = [
   { bodies: "equal bodies", getValue: () => 0 },
-  { bodies: "one body per loop", getValue: (loop: number) => loop },
+  ...includeIfNightly({ bodies: "one body per loop", getValue: (loop: number) => loop }),
   { bodies: "changing bodies", getValue: (_: number, attempt: number) => Math.floor(attempt / 10) },
 ];
 
@@ -138,7 +138,7 @@ test.each([0, 1])(
   },
 );
 
-test.each([0.1, 2, 4.9])(
+test.each([0.1, 4.9, ...includeIfNightly(2)])(
   "a handler that throws for %s s is heard soon after it recovers",
   async (refusesForSeconds) => {
     const { isStopped, acknowledgedAt } = await retry({ refusesForSeconds });
