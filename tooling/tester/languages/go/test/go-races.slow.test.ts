@@ -1,6 +1,8 @@
 /** The checks for races and locks, on one Go program whose argument selects a bug or a correct variant. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { verifyFindings } from "@gossip-glomers/diagnostics/testing/proofs";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { Recorder } from "@gossip-glomers/host/record/recorder";
@@ -62,6 +64,13 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     return { ...outcome.judged, events: outcome.events };
   }
 
+  const busyRuns = new Map<string, ReturnType<typeof run>>();
+
+  /** Shares one run of a variant among the tests that only read its result. */
+  function runBusy(variant: string): ReturnType<typeof run> {
+    return busyRuns.getOrInsertComputed(variant, () => run(variant, BUSY));
+  }
+
   test.each([
     ["missing-lock", "data-race", ["unlocked-increment"]],
     ["map-under-read-lock", "data-race", ["map-write"]],
@@ -79,7 +88,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   ])(
     "with the bug %s is invalid, and its first finding is a %s with the lines",
     async (variant, kind, marks) => {
-      const { valid, findings } = await run(variant, BUSY);
+      const { valid, findings } = await runBusy(variant);
       expect(valid).toBe(false);
       // Ignore the note about Maelstrom's verdict. Maelstrom accepts the run unless a deadlock blocked every
       // request.
@@ -105,7 +114,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   test.each(["check-then-act-in-helpers", "check-then-act"])(
     "with the bug %s gives out an id twice",
     async (variant) => {
-      const { valid, findings } = await run(variant, BUSY);
+      const { valid, findings } = await runBusy(variant);
       expect([valid, ...findings.map(({ kind }) => kind)]).toEqual([false, "duplicate-id"]);
     },
   );
@@ -126,8 +135,6 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
 
   test.each([
     "mutex",
-    "one-critical-section",
-    "one-lock-order",
     "readers-and-writers",
     "lock-in-dependency",
     "channel-as-lock",
@@ -135,20 +142,24 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     "short-circuit",
     "neighbouring-fields",
     "handed-over-mutex",
-    "idle-worker",
     "cond",
     "spin-lock",
     "copy-in-body",
-    "sent-under-lock",
-    "sort-of-sorted",
-    "swapped-map",
-    "append-only-slice",
     "locking-marshalers",
-    "unencoded-fields",
-    "size-of-operand",
     "language",
+    ...includeIfNightly(
+      "one-critical-section",
+      "one-lock-order",
+      "idle-worker",
+      "sent-under-lock",
+      "sort-of-sorted",
+      "swapped-map",
+      "append-only-slice",
+      "unencoded-fields",
+      "size-of-operand",
+    ),
   ])("that is correct (%s) has no finding, although its handlers overtake each other", async (variant) => {
-    const { valid, findings, events } = await run(variant, BUSY);
+    const { valid, findings, events } = await runBusy(variant);
     expect(findings).toEqual([]);
     expect(valid).toBe(true);
     expect(events.some((event) => event.kind === "preempt" && event.preemption.overtakenBy.length > 0)).toBe(
@@ -176,13 +187,16 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     ]);
   });
 
-  test.each(["copy-in-body", "language"])("has the same trace while it is recorded (%s)", async (variant) => {
-    const recorder = new Recorder();
-    const recorded = await run(variant, BUSY, recorder);
-    const plain = await run(variant, BUSY);
-    expect(recorded.events.map(traceLine)).toEqual(plain.events.map(traceLine));
-    expect(recorder.select({ messages: new Set([2, 3, 4]), visits: [] })).not.toEqual([]);
-  });
+  test.each(["language", ...includeIfNightly("copy-in-body")])(
+    "has the same trace while it is recorded (%s)",
+    async (variant) => {
+      const recorder = new Recorder();
+      const recorded = await run(variant, BUSY, recorder);
+      const plain = await runBusy(variant);
+      expect(recorded.events.map(traceLine)).toEqual(plain.events.map(traceLine));
+      expect(recorder.select({ messages: new Set([2, 3, 4]), visits: [] })).not.toEqual([]);
+    },
+  );
 
   test.each([
     ["reader-sleeps", ["stood at time.Sleep(backoff())"]],
@@ -211,22 +225,23 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   });
 
   test("is preempted at the same lines for the same seed", async () => {
-    const print = async () => (await run("check-then-act", BUSY)).events.map(traceLine);
-    expect(await print()).toEqual(await print());
+    const first = await runBusy("check-then-act");
+    const second = await run("check-then-act", BUSY);
+    expect(second.events.map(traceLine)).toEqual(first.events.map(traceLine));
   });
 
   test.each([
     ["map-under-read-lock", true],
     ["missing-lock", false],
   ])("with the bug %s is advised against RLock: %s", async (variant, isAdvised) => {
-    const { findings } = await run(variant, BUSY);
+    const { findings } = await runBusy(variant);
     expect(findings[0]?.story.phrases.because.some(({ id }) => id === "advice-write-needs-lock")).toBe(
       isAdvised,
     );
   });
 
   test("that passes a shared map to a dependency is told who read it, and to copy it", async () => {
-    const [finding] = (await run("map-in-body", BUSY)).findings;
+    const [finding] = (await runBusy("map-in-body")).findings;
     expect(finding?.story.phrases.because.map(({ id }) => id)).toContain("advice-copy-under-lock");
     expect(finding?.story.steps.map(({ phrase }) => phrase.params)).toContainEqual(
       expect.objectContaining({

@@ -1,5 +1,6 @@
 import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { asSimulatedProcesses } from "@gossip-glomers/host/simulation/environment";
 import { useTempDirectories } from "@gossip-glomers/host/testing/temp-directories";
@@ -151,16 +152,20 @@ describe.skipIf(!hasGo)("buildGoProgram", { timeout: GO_BUILD_TIMEOUT_MS }, () =
     expect(await save({})).toBe("hello");
     await expect(save(print("words.Farewell"))).rejects.toThrow(/main\.go:3.*Farewell/);
     expect(await save({ "words/words.go": `${WORDS}const Farewell = "bye"\n` })).toBe("bye");
-    expect(
-      await save({
-        ...print("words.Other"),
-        "node/go.mod": goMod("node", REQUIRE_WORDS, "replace example.com/words => ../other"),
-        "other/go.mod": goMod("words"),
-        "other/words.go": 'package words\nconst Other = "other"\n',
-      }),
-    ).toBe("other");
-    expect(await save({ "node/main.go": mainFile("1") })).toBe("1");
-    expect(await save({ "node/main.go": mainFile("strconv.Itoa(2)", "strconv") })).toBe("2");
+    const laterVersions = includeIfNightly<[files: Files, log: string]>(
+      [
+        {
+          ...print("words.Other"),
+          "node/go.mod": goMod("node", REQUIRE_WORDS, "replace example.com/words => ../other"),
+          "other/go.mod": goMod("words"),
+          "other/words.go": 'package words\nconst Other = "other"\n',
+        },
+        "other",
+      ],
+      [{ "node/main.go": mainFile("1") }, "1"],
+      [{ "node/main.go": mainFile("strconv.Itoa(2)", "strconv") }, "2"],
+    );
+    for (const [files, log] of laterVersions) expect(await save(files)).toBe(log);
     // Outdated types would make the instrumenter fail, and the build would report that it skipped
     // instrumentation.
     expect(notify).not.toHaveBeenCalled();
