@@ -1,6 +1,8 @@
 /** The rewriting of syntax trees keeps the meaning of the language. The plain interpreter is the oracle. */
+
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import { Recorder } from "@gossip-glomers/host/record/recorder";
 import { expect, test } from "vitest";
@@ -11,24 +13,24 @@ const NAMES = listFolder(join(import.meta.dirname, "fixtures/constructs"));
 const FILES = Object.fromEntries(NAMES.map((name) => [name, readFixture(`constructs/${name}`)]));
 
 describeOnPythons("a rewritten program", (createProgram) => {
-  test.each([
-    ["preempted", false],
-    ["preempted and recorded", true],
-  ])("does the same as without the runner, while it is %s", async (_, isRecorded) => {
-    const program = createProgram(FILES);
-    const real = spawnSync(program.interpreter, ["-B", join(program.root, "node.py")], {
-      input: "",
-      encoding: "utf8",
-    });
-    expect(real.status).toBe(0);
+  test.each([...includeIfNightly(["preempted", false]), ["preempted and recorded", true]])(
+    "does the same as without the runner, while it is %s",
+    async (_, isRecorded) => {
+      const program = createProgram(FILES);
+      const real = spawnSync(program.interpreter, ["-B", join(program.root, "node.py")], {
+        input: "",
+        encoding: "utf8",
+      });
+      expect(real.status).toBe(0);
 
-    const flags = "--node-count 1 --rate 10 --time-limit 1 --preempt 5";
-    const { valid, events } = await loadJudged(program)(flags, 1, isRecorded ? new Recorder() : undefined);
-    const lines = events.flatMap((event) => (event.kind === "log" ? [event.line] : []));
-    expect([...new Set(lines)]).toEqual(real.stderr.trimEnd().split("\n"));
-    expect(events.some(({ kind }) => kind === "preempt")).toBe(true);
-    expect(valid).toBe(true);
-  });
+      const flags = "--node-count 1 --rate 10 --time-limit 1 --preempt 5";
+      const { valid, events } = await loadJudged(program)(flags, 1, isRecorded ? new Recorder() : undefined);
+      const lines = events.flatMap((event) => (event.kind === "log" ? [event.line] : []));
+      expect([...new Set(lines)]).toEqual(real.stderr.trimEnd().split("\n"));
+      expect(events.some(({ kind }) => kind === "preempt")).toBe(true);
+      expect(valid).toBe(true);
+    },
+  );
 
   test("gets the real SyntaxError of a file that it imports", async () => {
     const node = `

@@ -1,6 +1,8 @@
 /** Tests the source lines and values recorded for a Python program and its messages. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { Recorder } from "@gossip-glomers/host/record/recorder";
 import { listMisplacedReplies } from "@gossip-glomers/host/testing/misplaced-replies";
 import { type ExecutedLine, typeOf } from "@gossip-glomers/trace";
@@ -96,7 +98,7 @@ describeOnPythons("a recorded program", (createProgram) => {
     return { source: reply.source && quote(reply.source), listing: lines.map(print), lines };
   }
 
-  test.each(["maelstrom", "wire"])(
+  test.each(["wire", ...includeIfNightly("maelstrom")])(
     "lists a handler's values, and no line of its library (%s.py)",
     async (name) => {
       const node = `
@@ -154,7 +156,7 @@ describeOnPythons("a recorded program", (createProgram) => {
   );
 
   test.each([
-    ["itself", "print(text, flush=True)"],
+    ...includeIfNightly(["itself", "print(text, flush=True)"]),
     ["through an executor", "await asyncio.to_thread(lambda: print(text, flush=True))"],
     ["through a queue", "outbox.put(text)"],
   ])("names the line that called a helper, which writes %s", async (_, writer) => {
@@ -183,7 +185,7 @@ describeOnPythons("a recorded program", (createProgram) => {
       `if kind == "init":\n            return reply(request, type="init_ok")\n        ${SHARED_REPLY}`,
       undefined,
     ],
-    ["the submitter", SHARED_REPLY, ANSWER_INIT_INLINE],
+    ...includeIfNightly(["the submitter", SHARED_REPLY, ANSWER_INIT_INLINE]),
     ["the same line", SHARED_REPLY, undefined],
   ])("credits a pool's reply to the job that made it, if %s answers init", async (_, ending, submission) => {
     const flags = [...WRITE_THEN_CAS, "--node-count", "1"];
@@ -368,7 +370,7 @@ describeOnPythons("a recorded program", (createProgram) => {
 
   test.each([
     ["is duplicated", "repeat n1->n0 0.1s"],
-    ["answers a duplicated request", "repeat n0->n1 0.1s"],
+    ...includeIfNightly(["answers a duplicated request", "repeat n0->n1 0.1s"]),
     ["follows the timeout", "delay n1->n0 700ms"],
   ])("does not record a reply that %s under the request that made the call", async (_, fault) => {
     const program = createProgram(`

@@ -1,5 +1,6 @@
 /** Tests the environment that an unchanged Python program sees in virtual time. */
 
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { describeEnd, readReports } from "@gossip-glomers/host/testing/outcomes";
 import { traceLine } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
@@ -7,15 +8,6 @@ import { describeOnPythons, load } from "./run-python.ts";
 
 const STYLES = {
   "a plain loop": "import serving; serving.serve()",
-  "a thread for each request": `
-    import sys, threading, time, serving
-    lock = threading.Lock()
-    def handle(line):
-        time.sleep(0.01)
-        with lock:
-            serving.reply(line)
-    while True:
-        threading.Thread(target=handle, args=(input(),)).start()`,
   "workers that share stdin, and outlive the main thread": `
     import queue, sys, threading, serving
     lines = queue.Queue()
@@ -38,12 +30,6 @@ const STYLES = {
             line = await reader.readline()
             await asyncio.sleep(0.01)
             transport.write(serving.answer(line).encode())
-    asyncio.run(main())`,
-  "asyncio with an executor": `
-    import asyncio, sys, serving
-    async def main():
-        while True:
-            serving.reply(await asyncio.to_thread(sys.stdin.readline))
     asyncio.run(main())`,
   "select that polls": `
     import os, select, serving
@@ -72,6 +58,25 @@ const STYLES = {
     fd = os.dup(1)
     for line in open("/dev/stdin"):
         os.writev(fd, [serving.answer(line).encode()])`,
+};
+
+/** The programs in `races.slow.test.ts` and `lines.slow.test.ts` use these styles too. */
+const FURTHER_STYLES = {
+  "a thread for each request": `
+    import sys, threading, time, serving
+    lock = threading.Lock()
+    def handle(line):
+        time.sleep(0.01)
+        with lock:
+            serving.reply(line)
+    while True:
+        threading.Thread(target=handle, args=(input(),)).start()`,
+  "asyncio with an executor": `
+    import asyncio, sys, serving
+    async def main():
+        while True:
+            serving.reply(await asyncio.to_thread(sys.stdin.readline))
+    asyncio.run(main())`,
 };
 
 const CHANCE = `
@@ -135,13 +140,16 @@ const WAITS = `
   serve()`;
 
 describeOnPythons("a program", (createProgram) => {
-  test.each(Object.entries(STYLES))("passes with %s, and repeats its trace", async (_style, text) => {
-    const run = load(createProgram(text));
-    const flags = ["--node-count", "2", "--rate", "50", "--preempt", "5"];
-    const first = await run(flags);
-    expect(describeEnd(first)).toBe("valid");
-    expect((await run(flags)).events.map(traceLine)).toEqual(first.events.map(traceLine));
-  });
+  test.each([...Object.entries(STYLES), ...includeIfNightly(...Object.entries(FURTHER_STYLES))])(
+    "passes with %s, and repeats its trace",
+    async (_style, text) => {
+      const run = load(createProgram(text));
+      const flags = ["--node-count", "2", "--rate", "50", "--preempt", "5"];
+      const first = await run(flags);
+      expect(describeEnd(first)).toBe("valid");
+      expect((await run(flags)).events.map(traceLine)).toEqual(first.events.map(traceLine));
+    },
+  );
 
   test("receives the keys of a large object in Maelstrom's order", async () => {
     const text = `
@@ -297,7 +305,7 @@ describeOnPythons("a program", (createProgram) => {
 
   test.each([
     ["tear them if Python does not buffer", "contextlib.nullcontext()", "1", /not-json/],
-    ["keep them whole under a lock", "threading.Lock()", "1", /^valid$/],
+    ...includeIfNightly(["keep them whole under a lock", "threading.Lock()", "1", /^valid$/]),
     ["keep them whole if Python buffers", "contextlib.nullcontext()", "", /^valid$/],
   ])("has timers that print lines at the same time, and %s", async (_, guard, unbuffered, end) => {
     const text = `
@@ -320,7 +328,7 @@ describeOnPythons("a program", (createProgram) => {
   });
 
   test.each([
-    ["an exception", "raise KeyError('key')", 1],
+    ...includeIfNightly(["an exception", "raise KeyError('key')", 1]),
     ["sys.exit", "sys.exit(259)", 3],
     ["os._exit", "print('bye', file=sys.stderr); os._exit(4)", 4],
   ])("exits for %s with Python's code", async (_cause, statement, code) => {

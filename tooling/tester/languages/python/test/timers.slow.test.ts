@@ -1,5 +1,6 @@
 /** A timer's lines form an execution of their own, even if a message arrives at the instant at which it fires. */
 
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { Recorder } from "@gossip-glomers/host/record/recorder";
 import { typeOf } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
@@ -54,10 +55,12 @@ function createNode(start: string): string {
 
 describeOnPythons("a recorded timer", (createProgram) => {
   test.each([
-    ["a thread", "repeat(tick)"],
     ["a new thread", "repeat(lambda: threading.Thread(target=tick).start())"],
-    ["a task", "asyncio.run(repeat_async(lambda coroutine: coroutine))"],
     ["a new task", "asyncio.run(repeat_async(asyncio.create_task))"],
+    ...includeIfNightly(
+      ["a thread", "repeat(tick)"],
+      ["a task", "asyncio.run(repeat_async(lambda coroutine: coroutine))"],
+    ),
   ])("that runs in %s is not attributed to a message", async (_, start) => {
     const recorder = new Recorder();
     const runProgram = loadJudged(createProgram(createNode(start)));
