@@ -2,6 +2,7 @@
 
 import { chmodSync, cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
@@ -29,7 +30,7 @@ describe("in a folder with code, challenges", () => {
     expect([code, out]).toEqual([254, ""]);
   });
 
-  it("lists the nodes that are level, and its first command runs", async () => {
+  it("lists the nodes that are level, and its first command runs", { tags: "nightly" }, async () => {
     const path = createProject({
       "node.mjs": LIBRARY,
       "counter.mjs": writeEcho("0"),
@@ -155,8 +156,8 @@ describe("the commands in a repository's files", () => {
   ];
 
   it.each([
-    ["README.md", commands.join("\n")],
     ["Makefile", `X := $(shell touch ran)\nran:\n\ttouch ran\n\t${commands.join("\n\t")} $(X)`],
+    ...includeIfNightly(["README.md", commands.join("\n")]),
   ])("are read from a %s, and never run", async (name, text) => {
     const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": writeEcho("echo"), [name]: text });
     writeFileSync(join(path, "touch.sh"), `#!/bin/sh\ntouch ${path}/ran`, { mode: 0o755 });

@@ -2,6 +2,7 @@
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { MAX_SOURCES } from "@gossip-glomers/programs/files/large-project";
 import { InputWatcher } from "@gossip-glomers/programs/inputs/input-watcher";
 import { findInputScope } from "@gossip-glomers/programs/inputs/scope";
@@ -90,7 +91,9 @@ describe("no command searches a large project", () => {
   });
 });
 
-it("a project from glomers new --library reads none of the files added to it", async () => {
+it("a project from glomers new --library reads none of the files added to it", {
+  tags: "nightly",
+}, async () => {
   const parent = createProject({});
   await glomers(parent, "new", "mine", "--library");
   const folder = join(parent, "mine");
@@ -142,9 +145,11 @@ describe("a watch in a large project", () => {
 
   it.each([
     ["server.mjs", "server.mjs lib/repeat.mjs limits.json dev.json unrelated/9/tool999.ts private.js"],
-    ["computed.mjs", "unrelated/0/tool0.js lib/new.mjs lib/new.txt"],
     ["node.py", "node.py shared/wire.py shared/deep/codec.py shared/settings.json unrelated/3/new.sh"],
-    ["cmd", "cmd/main.go cmd/new.go go.mod cmd/suffix.dat cmd/hash.c"],
+    ...includeIfNightly(
+      ["computed.mjs", "unrelated/0/tool0.js lib/new.mjs lib/new.txt"],
+      ["cmd", "cmd/main.go cmd/new.go go.mod cmd/suffix.dat cmd/hash.c"],
+    ),
   ])("of %s reruns once for each edit of %s, but not for output", async (file, inputs) => {
     const folder = createLargeProject(PROGRAMS);
     const countReruns = await watch(file, folder);

@@ -1,5 +1,6 @@
 /** The workload, program and run that the commands use if the user names none. */
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { workloadNames } from "@gossip-glomers/engine";
 import { languageNames } from "@gossip-glomers/programs/templates";
 import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
@@ -33,7 +34,7 @@ function writeNode(code: string): Files {
   return { "node.mjs": `import { linKv, rpc, serve } from "./maelstrom.mjs";\n${code}` };
 }
 
-it.each(["--library", ...languageNames.map((name) => `--lang ${name}`)])(
+it.each([...languageNames.map((name) => `--lang ${name}`), ...includeIfNightly("--library")])(
   "test uses the workload of every project from new %s",
   async (template) => {
     for (const workload of workloadNames) {

@@ -3,6 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { MAX_FOLDERS } from "@gossip-glomers/host/files/project-files";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
@@ -33,7 +34,7 @@ const git = (cwd: string, ...args: readonly string[]): string =>
   execFileSync("git", args, { cwd, encoding: "utf8", stdio: "pipe" });
 
 describe("only a node runs unasked:", () => {
-  it.each(['"in_reply_to"', '"init_ok"', "import maelstrom"])(
+  it.each(['"init_ok"', ...includeIfNightly('"in_reply_to"', "import maelstrom")])(
     "a script with a challenge's name and %s is only offered",
     async (word) => {
       const path = createProject({ "echo.mjs": ECHO, "scripts/logs.py": `open("ran", "w")\n${word}` });
@@ -124,7 +125,7 @@ it("a node gets the variables of the owner's command, and those left out are nam
 describe("a part that nobody attempted", () => {
   it.each<[evidence: string, files: Files]>([
     ["commands", { "mine.mjs": SINGLE_BROADCAST, "test.sh": `${RUN_BROADCAST} mine.mjs --node-count 1` }],
-    ["names", { "3a.mjs": SINGLE_BROADCAST }],
+    ...includeIfNightly(["names", { "3a.mjs": SINGLE_BROADCAST }]),
   ])("by the owner's %s has not failed, and the last line tries it", async (_, files) => {
     const path = createProject(files);
     const { code, out } = await glomers(path, "challenges");
@@ -188,8 +189,10 @@ it("--list is one screen, with each part's program and pass", async () => {
 
 it.each([
   "challenges",
-  "test -w unique-ids --time-limit 1",
-  "sweep -w unique-ids --seeds 1 --time-limit 1 --budget 0",
+  ...includeIfNightly(
+    "test -w unique-ids --time-limit 1",
+    "sweep -w unique-ids --seeds 1 --time-limit 1 --budget 0",
+  ),
 ])("Git ignores the store of %s, but not code that is added to it", async (line) => {
   const path = createProject({ "echo.mjs": ECHO, "ids.mjs": SAME_ID });
   git(path, "init");

@@ -12,6 +12,7 @@ import {
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify, stripVTControlCharacters } from "node:util";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { workloadNames } from "@gossip-glomers/engine";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
 import type { WorkloadName } from "@gossip-glomers/protocol";
@@ -24,6 +25,12 @@ const run = promisify(execFile);
 const VITEST = join(import.meta.dirname, "../../node_modules/vitest");
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
+
+/** The workloads whose templates are checked. */
+const WORKLOADS: readonly WorkloadName[] = [
+  "broadcast",
+  ...includeIfNightly(...workloadNames.filter((name) => name !== "broadcast")),
+];
 
 /** The latency makes adds collide, so the node has to recognise a refused cas. */
 async function expectCounterToPass(module: string): Promise<void> {
@@ -42,10 +49,10 @@ async function expectCounterToPass(module: string): Promise<void> {
   expect(directory.readCurrentRun("trace.jsonl")).toContain('"code":22');
 }
 
-it.each([
-  ["js", "mjs"],
+it.each<[language: "js" | "ts", extension: string]>([
   ["ts", "ts"],
-] as const)(
+  ...includeIfNightly<["js", string]>(["js", "mjs"]),
+])(
   "the library in %s calls the services in virtual time, for the author's lines",
   async (language, extension) => {
     const folder = await runNew(directory, `${language}-counter`, language, "g-counter");
@@ -61,7 +68,7 @@ it.each([
   },
 );
 
-it.each(["server.ts", "bin.ts"])(
+it.each(["bin.ts", ...includeIfNightly("server.ts")])(
   "a node on our library and kv-client runs from %s, with nothing installed",
   async (file) => {
     const folder = await runNew(directory, `library-${file}`, "ts", "g-counter", "--library", "--empty");
@@ -114,7 +121,7 @@ it("the library's bin.ts keeps stdout for messages, although its server prints a
 
 it.skipIf(!hasGo)(
   "the Go template's library supports RPC and the key-value services",
-  { timeout: GO_BUILD_TIMEOUT_MS },
+  { tags: "nightly", timeout: GO_BUILD_TIMEOUT_MS },
   async () => {
     const folder = await runNew(directory, "go-counter", "go", "g-counter");
     copyFileSync(fixture("cas-counter.go"), join(folder, "main.go"));
@@ -146,8 +153,8 @@ it.each([
     const create = (workload: WorkloadName, ...more: string[]) =>
       runNew(directory, [file, workload, ...more].join("-"), "ts", workload, ...flags, ...more);
     const folders = await Promise.all([
-      ...workloadNames.map((workload) => create(workload)),
-      ...workloadNames.map((workload) => create(workload, "--empty")),
+      ...WORKLOADS.map((workload) => create(workload)),
+      ...WORKLOADS.map((workload) => create(workload, "--empty")),
     ]);
     const [first = ""] = folders;
     const [, example = "no example"] =
@@ -158,15 +165,15 @@ it.each([
   },
 );
 
-it("the unit test of a project on our library passes, for every workload and for an empty node", async () => {
-  for (const workload of workloadNames)
+it("the unit test of a project on our library passes, for each workload and for an empty node", async () => {
+  for (const workload of WORKLOADS)
     await runNew(directory, `tested/${workload}`, "ts", workload, "--library");
   await runNew(directory, "tested/empty", "ts", "kafka", "--library", "--empty");
   const cwd = join(directory.path, "tested");
   symlinkSync(dirname(VITEST), join(cwd, "node_modules"));
   const args = [join(VITEST, "vitest.mjs"), "run", "--no-isolate", "--maxWorkers=1"];
   const { stdout } = await run(process.execPath, args, { cwd, env: environment });
-  expect(stripVTControlCharacters(stdout)).toContain(`${workloadNames.length + 1} passed | 1 skipped`);
+  expect(stripVTControlCharacters(stdout)).toContain(`${WORKLOADS.length + 1} passed | 1 skipped`);
 });
 
 it.skipIf(!canTest("ruby"))("the Ruby project's test passes in a path with a space", async () => {

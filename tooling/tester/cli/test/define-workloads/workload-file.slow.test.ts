@@ -63,7 +63,6 @@ test("the built command passes a correct node under faults", async () => {
 });
 
 test.each([
-  ["lock.mjs", (source: string) => source],
   [
     "lock.cjs",
     (source: string) =>
@@ -71,6 +70,7 @@ test.each([
         .replace(/import (.*) from (.*);/, "const $1 = require($2);")
         .replace("export default", "module.exports ="),
   ],
+  ...includeIfNightly(["lock.mjs", (source: string) => source]),
 ])("%s is loaded as JavaScript", async (file, convert) => {
   const path = copyLockWorkload();
   const source = readFileSync(join(path, "lock.ts"), "utf8").replace(" as number | null", "");
@@ -86,9 +86,10 @@ test("failures groups the runs of one model by the operation that was wrong, and
     source.replace('{ error: "locked" }', "{ state: holder }"),
     source.replace("{ state: null }", '{ error: "not-owner" }'),
   ];
+  const size = ["--node-counts", "2", "--time-limit", "2"];
   for (const model of models) {
     writeFileSync(join(path, "lock.ts"), model);
-    await glomers(path, "sweep", ...SERVER, "--seeds", "2", "--budget", "0", "--jobs", "1");
+    await glomers(path, "sweep", ...SERVER, "--seeds", "2", ...size, "--budget", "0", "--jobs", "1");
   }
   const { out } = await glomers(path, "failures");
   expect(out.match(/^### .*/gm)?.toSorted()).toEqual([
@@ -111,10 +112,12 @@ test("sweep finds the bug, and shrinks it to a run that fails until the bug is f
   expect((await glomers(path, ...again.slice(0, again.indexOf("--")))).code).toBe(0);
 });
 
-test("explore finds the bug with its default operations, and none in the correct node", async () => {
-  const path = copyLockWorkload();
-  expect((await glomers(path, "explore", ...SERVER, "--losses", "0", ...BUG)).code).toBe(1);
-  expect((await glomers(path, "explore", ...SERVER, "--losses", "0")).code).toBe(0);
+test("explore finds the bug with its default operations", async () => {
+  expect((await glomers(copyLockWorkload(), "explore", ...SERVER, "--losses", "0", ...BUG)).code).toBe(1);
+});
+
+test("explore finds no bug in the correct node", { tags: "nightly" }, async () => {
+  expect((await glomers(copyLockWorkload(), "explore", ...SERVER, "--losses", "0")).code).toBe(0);
 });
 
 test("a whole program is swept in worker threads, which load the file themselves", async () => {

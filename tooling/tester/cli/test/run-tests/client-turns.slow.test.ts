@@ -1,6 +1,7 @@
 /** Clients take turns as in Maelstrom. But if a stored run used even turns, its repeat does too. */
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { readTrace } from "@gossip-glomers/trace/store";
@@ -19,7 +20,7 @@ describe("a node that loses one of two values in a row", () => {
     return glomers(createDirectory().path, "test", "--module", fixture("one-slot-outbox.mjs"), ...args);
   }
 
-  test.each([1, 2, 3])("fails with seed %d, which even turns hide", async (seed) => {
+  test.each([1, ...includeIfNightly(2, 3)])("fails with seed %d, which even turns hide", async (seed) => {
     // With --verbose, a failure is not shrunk.
     const options = `--time-limit 20 --seed ${seed} --json --verbose`;
     expect((await testNode(options)).code).toBe(exitCode.invalid);

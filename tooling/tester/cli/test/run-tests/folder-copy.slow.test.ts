@@ -1,6 +1,7 @@
 /** The process run uses a copy of the user's folder. The real and nightly tests have the other ways to start. */
 import { existsSync, truncateSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
@@ -24,6 +25,7 @@ it.runIf(canTest("python3"))("a Python node fails if it cannot start as a proces
 
 it.runIf(canTest("python3"))(
   "a part does not pass if its process run's folder is too large to copy",
+  { tags: "nightly" },
   async () => {
     const folder = createProject({ "node.py": CRASHING_NODE, "video.mp4": "" });
     truncateSync(join(folder, "video.mp4"), 2 ** 30);
@@ -41,9 +43,11 @@ it.runIf(canTest("python3"))(
 
 it.each([
   { command: "challenges 1 --bin ./node.mjs", suggestsEnv: true },
-  { command: "challenges 1 --module server.mjs", suggestsEnv: false },
-  { command: "challenges 1 2 --jobs 2 --module server.mjs", suggestsEnv: false },
   { command: "test -w echo --module server.mjs", suggestsEnv: false },
+  ...includeIfNightly(
+    { command: "challenges 1 --module server.mjs", suggestsEnv: false },
+    { command: "challenges 1 2 --jobs 2 --module server.mjs", suggestsEnv: false },
+  ),
 ])("$command refuses a folder that is too large, and fails no part", async ({ command, suggestsEnv }) => {
   const preamble = 'import { execFileSync } from "node:child_process"; execFileSync("true");';
   const files = { "server.mjs": writeEchoServer("", preamble), "node.mjs": "#!/usr/bin/env node\n" };

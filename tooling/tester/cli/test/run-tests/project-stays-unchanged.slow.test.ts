@@ -1,11 +1,18 @@
 /** No command lets a node in virtual time change the user's project. The nightly test has the real-time runs. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test, vi } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";
-import { createUserProject, listSuccesses, PROGRAMS, SHELL_VARIABLES } from "../utils/destructive-nodes.ts";
+import {
+  createUserProject,
+  listSuccesses,
+  PROGRAMS,
+  type Project,
+  SHELL_VARIABLES,
+} from "../utils/destructive-nodes.ts";
 import { readStoredText } from "../utils/glomers.ts";
 
 const SHORT_TEST = "test -w echo --node-count 1 --time-limit 1 --seed 1";
@@ -14,6 +21,11 @@ const MANUAL = readFileSync(
   join(import.meta.dirname, "../../../../../docs/reference/virtual-time.md"),
   "utf8",
 );
+
+const WRITE_PROBES = ["write-data", "write", "write-outside"];
+
+/** If a write stops the node, each probe needs a run of its own. */
+const STOPPING_WRITE_PROBES = ["write", ...includeIfNightly("write-data", "write-outside")];
 
 /** Returns the cells of a column in the manual's table, by the heading of their row. */
 function readColumn(heading: string): Record<string, string | undefined> {
@@ -26,6 +38,12 @@ function readColumn(heading: string): Record<string, string | undefined> {
       .map((cell) => cell.trim()),
   );
   return Object.fromEntries(rows.map((cells) => [cells[0], cells[headings.indexOf(heading)]]));
+}
+
+async function expectHarmless(project: Project, command: string, expectedCode: number): Promise<void> {
+  const { code, out, err } = await project.run(command);
+  expect(code, `${command}\n${out}${err}`).toBe(expectedCode);
+  project.expectUnharmed();
 }
 
 describe.each(PROGRAMS)("$name", (node) => {
@@ -52,7 +70,8 @@ describe.each(PROGRAMS)("$name", (node) => {
       return results.has(probe) ? "its own" : "no";
     }
     const writes = new Set<string>();
-    for (const probe of ["write-data", "write", "write-outside"]) writes.add(await describeWrite(probe));
+    const probes = stopsAtWrite ? STOPPING_WRITE_PROBES : WRITE_PROBES;
+    for (const probe of probes) writes.add(await describeWrite(probe));
     expect(readFileSync(join(outside, "notes.txt"), "utf8")).toBe("notes");
     expect(readColumn(node.name)).toEqual({
       "read your shell's variables": describeRead("variable"),
@@ -62,37 +81,26 @@ describe.each(PROGRAMS)("$name", (node) => {
     });
   });
 
-  test.runIf(node.isTestable)(
-    "changes no file of the project and leaks no secret, in any command",
-    async () => {
-      const project = createUserProject(node);
-      const correct = ["--module", project.entry];
-      const wrong = [...correct, "--env", "WRONG=1"];
-      // This run must get as far as a report, whose listing shows the variable that holds the secret.
-      const listed = [
-        ...wrong,
-        "--env",
-        "ONLY_WRITE=none",
-        "--env",
-        `API_TOKEN=${SHELL_VARIABLES.API_TOKEN}`,
-      ];
-      const commands = [
-        [
-          stopsAtWrite ? exitCode.crashed : exitCode.valid,
-          "explore -w echo --node-count 1 --seed 1",
-          correct,
-        ],
-        [stopsAtWrite ? exitCode.crashed : exitCode.invalid, "sweep -w echo --seeds 2 --time-limit 1", wrong],
-        [exitCode.invalid, `${SHORT_TEST} --junit store/junit.xml`, listed],
-        [exitCode.invalid, "shrink store/latest", []],
-      ] as const;
-      for (const [expected, command, args] of commands) {
-        const { code, out, err } = await project.run(command, ...args);
-        expect(code, `${command}\n${out}${err}`).toBe(expected);
-        project.expectUnharmed();
-      }
-    },
-  );
+  // The test above covers each language's confinement. Only a node with real modules reaches real files, so
+  // it tries every command before a merge.
+  const tags = node.name === "with real modules" ? [] : ["nightly"];
+
+  test.runIf(node.isTestable)("changes no file and leaks no secret in a search", { tags }, async () => {
+    const project = createUserProject(node);
+    const explore = `explore -w echo --node-count 1 --seed 1 --module ${project.entry}`;
+    await expectHarmless(project, explore, stopsAtWrite ? exitCode.crashed : exitCode.valid);
+    const sweep = `sweep -w echo --seeds 2 --time-limit 1 --module ${project.entry} --env WRONG=1`;
+    await expectHarmless(project, sweep, stopsAtWrite ? exitCode.crashed : exitCode.invalid);
+  });
+
+  test.runIf(node.isTestable)("changes no file and leaks no secret in a report", { tags }, async () => {
+    const project = createUserProject(node);
+    // This run must get as far as a report, whose listing shows the variable that holds the secret.
+    const variables = `--env WRONG=1 --env ONLY_WRITE=none --env API_TOKEN=${SHELL_VARIABLES.API_TOKEN}`;
+    const command = `${SHORT_TEST} --junit store/junit.xml --module ${project.entry} ${variables}`;
+    await expectHarmless(project, command, exitCode.invalid);
+    await expectHarmless(project, "shrink store/latest", exitCode.invalid);
+  });
 });
 
 test.each(PROGRAMS.filter(({ files }) => "echo.mjs" in files))(

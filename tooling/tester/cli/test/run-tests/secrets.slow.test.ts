@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import { bin, createTestDirectory, environment, glomersInChild } from "../utils/glomers.ts";
@@ -79,8 +80,8 @@ test("a listing names the variable instead of showing its value", async () => {
 });
 
 test.each([
-  { origin: "an exported variable", env: { VAULT_TOKEN: SECRET }, name: "VAULT_TOKEN" },
   { origin: "the command line", env: {}, name: "API_TOKEN" },
+  ...includeIfNightly({ origin: "an exported variable", env: { VAULT_TOKEN: SECRET }, name: "VAULT_TOKEN" }),
 ])(
   "a value from $origin reaches the nodes through --env, and the run can be repeated",
   async ({ env, name }) => {
@@ -128,6 +129,7 @@ test.runIf(canTest("python3"))("neither a value from .env nor a typed credential
 
 test.runIf(canTest("python3"))(
   "a typed argument does not become a variable with the same value",
+  { tags: "nightly" },
   async () => {
     const folder = createPythonProject();
     const env = { NODE_ENV: "production", XDG_STATE_HOME: join(folder, "state") };

@@ -1,6 +1,7 @@
 /** Runs the built CLI with a preloaded script that fakes the platform or the file system. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { expect, test } from "vitest";
 import { createFolder, ECHO, glomers, WRONG_ECHO } from "../utils/built-cli.ts";
 
@@ -33,7 +34,7 @@ test("without symbolic links, store/latest still means the newest run", () => {
   expect(glomers(folder, "check store/latest", env).code).toBe(1);
 });
 
-test.each(["challenges 1", "test -w echo", "test -w echo --bin missing\tmain.py"])(
+test.each(["challenges 1", ...includeIfNightly("test -w echo", "test -w echo --bin missing\tmain.py")])(
   "on Windows, %j recommends WSL and does not claim that the program is missing",
   (line) => {
     const { code, err } = glomers(createFolder({ "Main.java": "class Main {}" }), line, preload(WINDOWS));

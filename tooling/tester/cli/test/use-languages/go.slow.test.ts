@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { GO_FIXTURES } from "@gossip-glomers/go/testing/fixtures";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/go/testing/go";
@@ -124,24 +125,27 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
   });
 
   // A client of echo leaves after a timeout, and one of unique-ids stays.
-  test.each(["echo", "unique-ids"])("does not call a late reply missing in %s", async (workload) => {
-    const out = await testFromAbove("late-reply", "12", workload, "--no-final-phase");
-    expect(out).toContain(`▲ ${describeFact({ kind: "late-reply" })}`);
-    // Remove the late-reply sentence first, because it may start with the same words as the missing-reply
-    // sentence.
-    const rest = out.replaceAll(render(phrase("step-no-reply", { node: "n0", isLate: true })), "");
-    const claims = [
-      describeFact({ kind: "no-reply" }),
-      describeFact({ kind: "unanswered" }),
-      phrase("step-no-reply", { node: "n0" }),
-      phrase("sent-no-reply", { node: "n0", isLate: false }),
-      phrase("rpc-not-answered", { type: ANY_WORD, to: ANY_WORD }),
-      phrase("request-unanswered", { node: ANY_WORD, type: ANY_WORD, client: ANY_WORD }),
-      phrase("never-replied", { node: ANY_WORD }),
-      phrase("retries-never-answered", { type: ANY_WORD }),
-    ];
-    for (const claim of claims) expect(rest).not.toMatch(toPattern(claim));
-  });
+  test.each(["echo", ...includeIfNightly("unique-ids")])(
+    "does not call a late reply missing in %s",
+    async (workload) => {
+      const out = await testFromAbove("late-reply", "12", workload, "--no-final-phase");
+      expect(out).toContain(`▲ ${describeFact({ kind: "late-reply" })}`);
+      // Remove the late-reply sentence first, because it may start with the same words as the missing-reply
+      // sentence.
+      const rest = out.replaceAll(render(phrase("step-no-reply", { node: "n0", isLate: true })), "");
+      const claims = [
+        describeFact({ kind: "no-reply" }),
+        describeFact({ kind: "unanswered" }),
+        phrase("step-no-reply", { node: "n0" }),
+        phrase("sent-no-reply", { node: "n0", isLate: false }),
+        phrase("rpc-not-answered", { type: ANY_WORD, to: ANY_WORD }),
+        phrase("request-unanswered", { node: ANY_WORD, type: ANY_WORD, client: ANY_WORD }),
+        phrase("never-replied", { node: ANY_WORD }),
+        phrase("retries-never-answered", { type: ANY_WORD }),
+      ];
+      for (const claim of claims) expect(rest).not.toMatch(toPattern(claim));
+    },
+  );
 
   test("shows the pass of a loop that panics", async () => {
     const out = await testFromAbove("overrun");

@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTrace } from "@gossip-glomers/trace";
 import { describe, expect, it } from "vitest";
@@ -412,8 +413,10 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
 
   it.each([
     ["test", "init", "--node-count 2 --time-limit 2 --latency 0 --seed 1"],
-    ["sweep", "echo", "--node-counts 2 --time-limit 2 --seeds 1 --latencies 0 --faults pause"],
-    ["explore", "echo", "--node-count 2"],
+    ...includeIfNightly(
+      ["sweep", "echo", "--node-counts 2 --time-limit 2 --seeds 1 --latencies 0 --faults pause"],
+      ["explore", "echo", "--node-count 2"],
+    ),
   ])("get no verdict from %s, which shows the storm that %s began", async (command, trigger, flags) => {
     const { path } = writeFiles({ "main.cjs": NODE });
     const args = [command, "-w", "echo", "--module", "main.cjs", ...flags.split(" "), "--", trigger];
@@ -456,15 +459,15 @@ ${REPLY}`;
     return runEcho(writeFiles({ "main.cjs": NODE }), "main.cjs", ...flags, "--", holdMs);
   };
 
-  it.each([
-    ["0", "1000"],
-    ["0.5", "4000"],
-  ])("passes if the lock is released, at a latency of %s ms", async (latency, holdMs) => {
-    const { code, out } = await spin(latency, holdMs);
-    expect([code, out]).toEqual([0, expect.stringMatching(/^VALID/m)]);
-  });
+  it.each([["0", "1000"], ...includeIfNightly(["0.5", "4000"])])(
+    "passes if the lock is released, at a latency of %s ms",
+    async (latency, holdMs) => {
+      const { code, out } = await spin(latency, holdMs);
+      expect([code, out]).toEqual([0, expect.stringMatching(/^VALID/m)]);
+    },
+  );
 
-  it("is stopped as a storm once its client has given up", async () => {
+  it("is stopped as a storm once its client has given up", { tags: "nightly" }, async () => {
     const { code, out } = await spin("0.5", "1e9");
     expect([code, out]).toEqual([
       2,

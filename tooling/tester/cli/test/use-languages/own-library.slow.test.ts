@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { createTempDirectory, glomersInChild } from "../utils/glomers.ts";
+import { createTempDirectory, glomers, glomersInChild } from "../utils/glomers.ts";
 
 const LAUNCHER = join(import.meta.dirname, "../../dist/launcher.js");
 
@@ -18,7 +18,7 @@ const project = join(directory.path, "mine");
 afterAll(() => directory.remove());
 
 beforeAll(async () => {
-  await glomersInChild({}, directory.path, "new", "mine", "--library");
+  await glomers(directory.path, "new", "mine", "--library");
   const library = join(project, "node_modules/@gossip-glomers/protocol/dist/index.js");
   appendFileSync(library, "\nNode.prototype.identity = (value) => value;\n");
   writeFileSync(join(project, "shared.js"), SERVER);

@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -36,8 +37,8 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
   });
 
   it.each([
-    ["by its shebang", "#!/usr/bin/env python3", "False"],
     ["by a command line", "", "True"],
+    ...includeIfNightly(["by its shebang", "#!/usr/bin/env python3", "False"]),
   ])("sees in its working directory what a process does that starts %s", async (_how, head, seesData) => {
     const check = `${head}\nimport os\nassert os.path.exists("data.txt") == ${seesData}\n`;
     const folder = createProject({ "echo.py": check + ECHO, "data.txt": "" });
@@ -93,7 +94,9 @@ assert open(os.path.join(os.path.dirname(__file__), "data.txt")).read() == "4"
     expect((await watch.finished).err).toContain("names.py:1:15: SyntaxError");
   });
 
-  it("has the report of a fresh command after a save, and leaves nothing running after Ctrl-C", async () => {
+  it("has the report of a fresh command after a save, and leaves nothing running after Ctrl-C", {
+    tags: "nightly",
+  }, async () => {
     const folder = createProject({ "echo.py": ECHO });
     const temporary = createProject({});
     const args = ["challenges", "1", "--module", "echo.py", "--seed", "1", "--virtual"];

@@ -59,10 +59,12 @@ test("a module that catches the error of a call gets the real module, and no war
 
 test.each([
   ["an object behind a getter", 'import dns from "node:dns";', "dns.promises.getServers();"],
-  ["a number behind a getter", 'import http from "node:http";', "http.maxHeaderSize.toFixed();"],
-  ["a missing addon", "", 'await import("./fast.node").catch(() => {});'],
   ["a missing package", 'import "node:http";', 'await import("not-installed").catch(() => {});'],
-  ["a clone of its environment", USES_VM, "structuredClone(process.env);"],
+  ...includeIfNightly(
+    ["a number behind a getter", 'import http from "node:http";', "http.maxHeaderSize.toFixed();"],
+    ["a missing addon", "", 'await import("./fast.node").catch(() => {});'],
+    ["a clone of its environment", USES_VM, "structuredClone(process.env);"],
+  ),
 ])("a handler that uses %s passes without a warning", async (_, preamble, statements) => {
   expect(await listWarnings(createServer(writeEchoServer(statements, preamble)), ECHO)).toEqual([]);
 });
@@ -122,7 +124,7 @@ test("a sweep shrinks the run of a program that stops at an unsupported call", a
       if (body.type !== "init") isIP("");
       console.log(JSON.stringify({ src: dest, dest: src, body: { type: "init_ok", in_reply_to: body.msg_id } }));
     });`;
-  const { out } = await runCommand(source, "sweep -w echo --seeds 1 --time-limit 3");
+  const { out } = await runCommand(source, "sweep -w echo --seeds 1 --node-counts 1 --time-limit 1");
   expect(out).toContain("This test repeats the failure");
 });
 
@@ -146,7 +148,9 @@ test("each node of each run gets an empty data directory, which is deleted after
   expect(directories.filter(existsSync)).toEqual([]);
 });
 
-test("a package keeps the data directory and the folders that it found as it loaded", async () => {
+test("a package keeps the data directory and the folders that it found as it loaded", {
+  tags: "nightly",
+}, async () => {
   const folder = createLibraryProject({
     "node_modules/storage/package.json": '{ "type": "module", "main": "index.js" }',
     "node_modules/storage/index.js": `import fs from "node:fs";
@@ -162,8 +166,8 @@ test("a package keeps the data directory and the folders that it found as it loa
 });
 
 test.each([
-  ["in its working directory", '"lock"'],
   ["beside its module", 'new URL("lock", import.meta.url)'],
+  ...includeIfNightly(["in its working directory", '"lock"']),
 ])("a run does not see the files that an earlier run left %s", async (_, path) => {
   const statements = `if (!hasLock) fs.writeFileSync(${path}, "", { flag: "wx" }); hasLock = true;`;
   const source = writeEchoServer(statements, `${USES_VM} import fs from "node:fs"; let hasLock = false;`);
@@ -194,7 +198,7 @@ test.each([
   ["import of a URL", "await import(new URL(name, import.meta.url).href)"],
   ["import of a resolved path", 'await import(import.meta.resolve("./" + name))'],
   ["require", 'createRequire(import.meta.url)(import.meta.dirname + "/" + name)'],
-])("a computed %s shares the node's other modules", async (_, load) => {
+])("a computed %s shares the node's other modules", { tags: "nightly" }, async (_, load) => {
   const preamble = `${USES_VM}
     import { createRequire } from "node:module";
     import { state } from "./state.mjs";
@@ -256,7 +260,9 @@ test("I/O that outlasts the run does not reach the test's folder", async () => {
   expect(existsSync("late-write")).toBe(false);
 });
 
-test("background I/O that finds its data directory deleted does not end a later run", async () => {
+test("background I/O that finds its data directory deleted does not end a later run", {
+  tags: "nightly",
+}, async () => {
   const preamble = `${USES_VM}
     import fs from "node:fs";
     const directory = process.env.GLOMERS_DATA_DIR;
@@ -278,11 +284,9 @@ describe("a correct node that awaits real I/O gets no verdict, and a message tha
 
   test.each([
     ["a handler", writeServer("", SLOW_CALL), "server.mjs:5"],
-    ...includeIfNightly(
-      ["init", writeServer(SLOW_CALL, ""), "server.mjs:4"],
-      ["a call of several seconds", writeServer(SLOW_CALL.replace("8", "8, { p: 80 }"), ""), "server.mjs:4"],
-    ),
-  ])("in %s", async (_, source, line) => {
+    ["init", writeServer(SLOW_CALL, ""), "server.mjs:4"],
+    ["a call of several seconds", writeServer(SLOW_CALL.replace("8", "8, { p: 80 }"), ""), "server.mjs:4"],
+  ])("in %s", { tags: "nightly" }, async (_, source, line) => {
     const message = new RegExp(`^The run crashed: A node uses real I/O \\(scrypt, from \\S*${line}\\)`);
     await expect(simulate(createServer(source), { ...ECHO, rate: 1 })).rejects.toThrow(message);
   });
@@ -308,7 +312,9 @@ test.each(["test --seed 1 --node-count 1 --rate 1", ...includeIfNightly("sweep -
   },
 );
 
-test("a wrong node is invalid despite synchronous calls and a top-level await, and --json has the caveat", async () => {
+test("a wrong node is invalid despite synchronous calls and a top-level await, and --json has the caveat", {
+  tags: "nightly",
+}, async () => {
   const preamble = `${USES_VM}
     import { pbkdf2Sync } from "node:crypto";
     import { readFile } from "node:fs/promises";
@@ -323,15 +329,19 @@ test("a wrong node is invalid despite synchronous calls and a top-level await, a
 });
 
 describe("a power loss with real files", () => {
-  test("makes simulate reject, even if other seeds pass, but a kill does not", async () => {
+  test("makes simulate reject, even if other seeds pass", async () => {
     const server = createServer(writeUnsyncedLog(USES_VM));
     const seeds = { workload: "broadcast", nodes: 1, seeds: 6, faults: ["power-loss"] } as const;
-    await expect(simulate(server, POWER_LOSS)).rejects.toThrow(/^The power loss could not be simulated/);
     await expect(simulate(server, seeds)).rejects.toThrow(/^The power loss could not be simulated/);
+  });
+
+  test("makes simulate reject a script, but a kill does not", { tags: "nightly" }, async () => {
+    const server = createServer(writeUnsyncedLog(USES_VM));
+    await expect(simulate(server, POWER_LOSS)).rejects.toThrow(/^The power loss could not be simulated/);
     expect(await listWarnings(server, { ...POWER_LOSS, script: "3-4s kill n0" })).toEqual([]);
   });
 
-  test.each(["test --seed 1 --node-count 1", "sweep --seeds 6 --node-counts 1"])(
+  test.each(["sweep --seeds 6 --node-counts 1", ...includeIfNightly("test --seed 1 --node-count 1")])(
     "gets no verdict from %s, nor from a later check",
     async (command) => {
       const folder = createLibraryProject({ "server.mjs": writeUnsyncedLog(USES_VM) });

@@ -47,19 +47,11 @@ function listArguments(files: Files): string[] {
 
 test.each<[kind: string, files: Files]>([
   [
-    "an ES module",
-    { "server.mjs": toEsModule('import { next } from "./count.mjs";'), "count.mjs": ESM_COUNTER },
-  ],
-  [
     "TypeScript",
     {
       "server.ts": toEsModule('import { type Count, next } from "./count.js";'),
       "count.ts": `export type Count = number; enum Step { One = 1 }\n${ESM_COUNTER.replace("++count", "(count += Step.One)")}`,
     },
-  ],
-  [
-    "a module whose only await is before parentheses",
-    { "server.mjs": toEsModule(`await (0); ${ESM_COUNTER}`) },
   ],
   [
     "plugins that are loaded by computed names",
@@ -72,6 +64,14 @@ test.each<[kind: string, files: Files]>([
     },
   ],
   ...includeIfNightly(
+    [
+      "an ES module",
+      { "server.mjs": toEsModule('import { next } from "./count.mjs";'), "count.mjs": ESM_COUNTER },
+    ],
+    [
+      "a module whose only await is before parentheses",
+      { "server.mjs": toEsModule(`await (0); ${ESM_COUNTER}`) },
+    ],
     [
       "CommonJS",
       {
@@ -390,7 +390,7 @@ test("a report quotes a file that was imported by a computed name", async () => 
   expect((await testOnce(path, "server.mjs")).out).toContain(bug);
 });
 
-test.each(["./node_modules/pre", "pre"])(
+test.each(["pre", ...includeIfNightly("./node_modules/pre")])(
   "a handler may require what only Node can load, by a name computed from %s",
   async (start) => {
     const { path } = writeBesideLibraries({
@@ -428,9 +428,10 @@ test("a handler reaches the files around its package, and copies them to its dat
 
 test.each<[need: string, preamble: string, handler: string]>([
   ["as a package loads", 'import one from "sandbox";', "one"],
-  ...includeIfNightly(["in a handler", 'import { runInNewContext } from "node:vm";', 'runInNewContext("1")']),
+  ["in a handler", 'import { runInNewContext } from "node:vm";', 'runInNewContext("1")'],
 ])(
   "a server that needs Node's real modules %s passes in one realm, with a note",
+  { tags: "nightly" },
   async (_, preamble, one) => {
     const files = {
       "server.mjs": toEsModule(`${preamble} let count = 0; const next = () => (count += ${one});`),
@@ -496,13 +497,15 @@ const PRINTS_LATER =
 
 test.each<[when: string, preamble: string, bin: string, quote: string | null]>([
   ["before runServer", PRINTS_AT_LOAD, RUN_SERVER, '"starting up"'],
-  ["under runServer", PRINTS_LATER, RUN_SERVER, null],
-  ...includeIfNightly([
-    "after a redirect",
-    PRINTS_AT_LOAD,
-    `import "@gossip-glomers/protocol/console-to-stderr";\n${RUN_SERVER}`,
-    null,
-  ]),
+  ...includeIfNightly(
+    ["under runServer", PRINTS_LATER, RUN_SERVER, null],
+    [
+      "after a redirect",
+      PRINTS_AT_LOAD,
+      `import "@gossip-glomers/protocol/console-to-stderr";\n${RUN_SERVER}`,
+      null,
+    ],
+  ),
 ])("a console.log %s gets a warning only if it reaches the bin's stdout", async (_, preamble, bin, quote) => {
   const files = { "server.mjs": toEsModule(preamble), "bin.mjs": bin };
   const { code, err } = await glomersInChild({}, writeBesideLibraries(files).path, ...listArguments(files));
@@ -548,7 +551,9 @@ test("an error that the host creates is an instance of the server's RpcError", a
   });
 });
 
-test("a debugger that knows only the main thread stops at a breakpoint in a server", async () => {
+test("a debugger that knows only the main thread stops at a breakpoint in a server", {
+  tags: "nightly",
+}, async () => {
   const files = { "server.ts": toEsModule(ESM_COUNTER) };
   const { path } = writeBesideLibraries(files);
   const child = spawn(process.execPath, ["--inspect-brk=0", bin, ...listArguments(files)], { cwd: path });

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, utimesSync } from "node:fs";
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { describeInterruption, describeOutcome } from "../../src/commands/maelstrom/install.ts";
 import {
@@ -110,10 +111,10 @@ describe("glomers maelstrom install", () => {
     expect([other?.code, requests]).toEqual([0, 1]);
   });
 
-  it.each([
+  it.each<[NodeJS.Signals, number]>([
     ["SIGINT", 130],
-    ["SIGTERM", 143],
-  ] as const)("installs nothing if interrupted by %s, and succeeds the next time", async (signal, code) => {
+    ...includeIfNightly<[NodeJS.Signals, number]>(["SIGTERM", 143]),
+  ])("installs nothing if interrupted by %s, and succeeds the next time", async (signal, code) => {
     const { address, running } = await startStalledInstall();
     running.kill(signal);
     const finished = await running.finished;

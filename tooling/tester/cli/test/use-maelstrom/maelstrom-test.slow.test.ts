@@ -2,6 +2,7 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
@@ -231,10 +232,10 @@ describe.concurrent("an interrupted run", () => {
     return { directory, running, all: started() };
   }
 
-  it.each([
+  it.each<[NodeJS.Signals, number]>([
     ["SIGINT", 130],
-    ["SIGTERM", 143],
-  ] as const)("kills all processes on %s, and keeps the output", async (signal, code) => {
+    ...includeIfNightly<[NodeJS.Signals, number]>(["SIGTERM", 143]),
+  ])("kills all processes on %s, and keeps the output", async (signal, code) => {
     const { running, all, directory } = await startLongRun("never");
     running.kill(signal);
     const finished = await running.finished;
