@@ -28,7 +28,9 @@ describe.each([...SYSTEMS.slice(0, 1), ...includeIfNightly(...SYSTEMS.slice(1))]
     );
   }
 
-  test.each(system.bugs)("the script for $name fails with the bug, and passes without it", async (bug) => {
+  const bugs = [...system.bugs.slice(0, 1), ...includeIfNightly(...system.bugs.slice(1))];
+
+  test.each(bugs)("the script for $name fails with the bug, and passes without it", async (bug) => {
     const broken = await runScript(bug.script, bug);
     expect(broken.code, broken.out + broken.err).toBe(exitCode.invalid);
     const correct = await runScript(bug.script);

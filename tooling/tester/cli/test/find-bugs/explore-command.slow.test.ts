@@ -1,5 +1,6 @@
 /** `glomers explore`, end to end. */
 
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
 import { describeResult } from "../../src/print/explore-and-report.ts";
@@ -25,11 +26,13 @@ describe("explore", () => {
       "none",
       "0",
     ],
-    // A new value must arrive between a gossip message and its acknowledgement.
-    ["broadcast", variant("broadcast"), [], "takes-any-ack", "0"],
     ["broadcast", variant("broadcast"), [], "tells-once", "1"],
-    // The reply must be lost, not the request.
-    ["kafka", variant("kafka"), [], "sends-again", "1"],
+    ...includeIfNightly(
+      // A new value must arrive between a gossip message and its acknowledgement.
+      ["broadcast", variant("broadcast"), [], "takes-any-ack", "0"],
+      // The reply must be lost, not the request.
+      ["kafka", variant("kafka"), [], "sends-again", "1"],
+    ),
   ])("finds the failing order of %s, in case %$", async (workload, module, lines, bug, losses) => {
     const { path } = createDirectory();
     const words = ["-w", workload, "--module", module, "--losses", losses];

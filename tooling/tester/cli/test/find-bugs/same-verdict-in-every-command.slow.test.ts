@@ -49,8 +49,8 @@ function simulateForCode(folder: string, options: SimulateOptions): Promise<numb
 describe.each([
   ["is correct", writeProgram(""), exitCode.valid],
   ["adds a field to a reply", writeProgram("reply.debug = true;"), exitCode.invalid],
-  ["fails an assertion", writeEchoServer("assert(++count !== 2);", ASSERT), exitCode.invalid],
   ...includeIfNightly(
+    ["fails an assertion", writeEchoServer("assert(++count !== 2);", ASSERT), exitCode.invalid],
     ["omits the code of a timeout", writeProgram('reply.type = "error";'), exitCode.valid],
     ["sends a string as in_reply_to", writeProgram('reply.in_reply_to += "";'), exitCode.invalid],
     [
@@ -102,9 +102,9 @@ const STORE: Task = {
 };
 
 test.each<[part: string, mistake: string, task: Task]>([
-  ["4", "none", COUNTER],
   ["4", "stops-answering", COUNTER],
   ...includeIfNightly(
+    ["4", "none", COUNTER],
     ["4", "sends-once", COUNTER],
     ["4", "refuses-adds", COUNTER],
     ["5a", "none", LOG],
@@ -169,7 +169,8 @@ test("every command rejects an option that has no effect", async () => {
 test("test and check both forbid stale reads of a set that must be linearizable", async () => {
   const folder = createLibraryProject({});
   const run = ["test", "-w", "broadcast", "--module", fixture("gossip.mjs"), "--node-count", "3"];
-  run.push("--rate", "50", "--time-limit", "1", "--latency", "100", "--seed", "1");
+  // With --verbose, a failure is not shrunk.
+  run.push("--rate", "50", "--time-limit", "1", "--latency", "100", "--seed", "1", "--verbose");
   const commands = [run, [...run, "--consistency-models", "linearizable"], ["check", "store/latest"]];
   expect(await listExitCodes(folder, commands)).toEqual([exitCode.valid, exitCode.invalid, exitCode.invalid]);
 });

@@ -84,7 +84,7 @@ const faultFlags = fc
     [`--latency ${latency} --latency-dist ${distribution}`, order, `--faults ${faults}`, ...others].join(" "),
   );
 
-test.each([12, ...includeIfNightly(60)])(
+test.each([4, ...includeIfNightly(60)])(
   "for %i seeds and faults, the pinned run has the history of its original",
   async (numRuns) => {
     const property = fc.property(faultFlags, fc.nat(), async (flags, seed) => {

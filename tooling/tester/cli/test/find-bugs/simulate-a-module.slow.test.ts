@@ -1,8 +1,10 @@
 /** `simulate`, given a module's path or URL. */
+
 import { spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { resolveWorkload } from "@gossip-glomers/runner/workload/resolve-workload";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import type { Invariants } from "../../src/simulate/api.ts";
@@ -30,17 +32,17 @@ test("a failure lists the code that ran, and the next call sees the fix", async 
   await simulate(pathToFileURL(path).href, ECHO);
 });
 
-test.each([
-  ["share a realm", ""],
-  ["are isolated", "globalThis.isUsed = true;"],
-])("later calls start no worker if the nodes %s", async (_, statements) => {
-  await simulate(createEcho(statements), ECHO);
-  const onWorker = vi.fn();
-  process.on("worker", onWorker);
-  onTestFinished(() => void process.off("worker", onWorker));
-  await simulate(createEcho(statements), { ...ECHO, seeds: 3 });
-  expect(onWorker).not.toHaveBeenCalled();
-});
+test.each([["share a realm", ""], ...includeIfNightly(["are isolated", "globalThis.isUsed = true;"])])(
+  "later calls start no worker if the nodes %s",
+  async (_, statements) => {
+    await simulate(createEcho(statements), ECHO);
+    const onWorker = vi.fn();
+    process.on("worker", onWorker);
+    onTestFinished(() => void process.off("worker", onWorker));
+    await simulate(createEcho(statements), { ...ECHO, seeds: 3 });
+    expect(onWorker).not.toHaveBeenCalled();
+  },
+);
 
 test("nodes see the variables that the test has set since the last call, and those of --env", async () => {
   const path = createEcho('request.echo += process.env.SUFFIX ?? "";');
@@ -57,7 +59,7 @@ test("an endless loop is stopped and located, even under fake timers", async () 
   await simulate(createEcho(""), ECHO);
 });
 
-test("both forms leave the test's fake timers alone", async () => {
+test("both forms leave the test's fake timers alone", { tags: "nightly" }, async () => {
   vi.useFakeTimers({ now: 0 });
   const callback = vi.fn();
   setTimeout(callback, 10);
@@ -94,7 +96,7 @@ test("invariants can use the test's variables", async () => {
 
 test.each([
   ["with", 'final: ({ client, history }) => [{ type: "echo", echo: [client, history.length].join() }],'],
-  ["without", ""],
+  ...includeIfNightly(["without", ""]),
 ])("a workload object %s final requests gives the same history as its file", async (_, final) => {
   const folder = createLibraryProject({
     "server.js": writeEchoServer(""),

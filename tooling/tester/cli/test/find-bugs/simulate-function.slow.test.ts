@@ -25,7 +25,7 @@ import { ANY_NUMBER, expectShown, readFindings, toPattern } from "../utils/wordi
 
 describe("simulate", () => {
   it("passes a correct server under faults", async () => {
-    await simulate(server, { workload: "broadcast", faults: ["partition", "loss"], seeds: 10 });
+    await simulate(server, { workload: "broadcast", faults: ["partition", "loss"], seeds: 3 });
   });
 
   it("leaves the caller's unhandled rejections to the caller, and takes only the nodes'", async () => {

@@ -56,7 +56,7 @@ describe("a sweep", () => {
     const { path } = createDirectory();
     async function measure(program: string, ...extra: readonly string[]) {
       const args = "-w echo --node-counts 1 --faults none --time-limit 1 --seeds 24".split(" ");
-      const { out } = await glomers(path, "sweep", "--module", program, ...args, ...extra);
+      const { out } = await glomers(path, "sweep", ...ONE_JOB, "--module", program, ...args, ...extra);
       const minutes = Number(/([\d.]+) min simulated/.exec(out)?.[1]);
       return { minutes, shortRuns: Number(/^(\d+) .*--recovery 10\b/m.exec(out)?.[1] ?? 0) };
     }
@@ -125,7 +125,9 @@ describe("a sweep", () => {
     expect((await glomers(path, ...command)).code).toBe(exitCode.invalid);
   });
 
-  it("fails a server whose operations never succeed in any run, even under faults", async () => {
+  it("fails a server whose operations never succeed in any run, even under faults", {
+    tags: "nightly",
+  }, async () => {
     const args = ["-w", "g-set", "--module", fixture("gossip.mjs"), "--time-limit", "2", "--seeds", "2"];
     const { code, out } = await glomers(
       createDirectory().path,
@@ -174,7 +176,7 @@ describe("a sweep", () => {
     expect(Number(warnings[0]?.[1])).toBeGreaterThan(1);
   });
 
-  it("prints the same output twice, apart from timings", async () => {
+  it("prints the same output twice, apart from timings", { tags: "nightly" }, async () => {
     const { path } = createDirectory();
     const again = async () => {
       const { out } = await sweep(path, "send-once.mjs", "--seeds", "6", "--jobs", "2");
@@ -288,7 +290,7 @@ createInterface({ input: process.stdin }).on("line", (line) => {
 });
 `;
 
-  it("leads with the first failure of a node that never worked", async () => {
+  it("leads with the first failure of a node that never worked", { tags: "nightly" }, async () => {
     const args = "-w echo --seeds 1 --faults partition".split(" ");
     const { code, out } = await sweep(createDirectory().path, "always-throws.mjs", ...args);
     expect(code).toBe(exitCode.invalid);
@@ -298,7 +300,7 @@ createInterface({ input: process.stdin }).on("line", (line) => {
   it("fails a node that stays dead after a restart, also when the run is shrunk, repeated or checked", async () => {
     const { path } = createDirectory();
     writeFileSync(join(path, "node.mjs"), deadAfterRestart);
-    const args = "-w echo --module node.mjs --node-counts 1 --faults kill --time-limit 4 --seeds 1";
+    const args = "-w echo --module node.mjs --node-counts 1 --faults kill --rate 5 --time-limit 4 --seeds 1";
     const { code, out } = await glomers(path, "sweep", ...ONE_JOB, ...args.split(" "), "--budget", "3600");
     expect(code).toBe(exitCode.invalid);
     const commands = out.match(/^Again .*$/gm) ?? [];

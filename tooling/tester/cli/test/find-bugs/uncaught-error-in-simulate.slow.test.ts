@@ -2,7 +2,8 @@ import { spawnSync } from "node:child_process";
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { createFolder, glomers } from "../utils/built-cli.ts";
+import { createFolder } from "../utils/built-cli.ts";
+import { runLine } from "../utils/glomers.ts";
 
 /** Each peer acknowledges the wrong value, which an assertion in the RPC's callback finds. */
 const SERVER = `import assert from "node:assert/strict";
@@ -44,8 +45,8 @@ it("a test that calls simulate fails with an error that a node has not caught", 
   expect(status).toBe(1);
 });
 
-it("glomers test names an error that a node has not caught", () => {
+it("glomers test names an error that a node has not caught", async () => {
   const line = "test -w broadcast --module server.mjs --node-count 2 --time-limit 1 --seed 1";
-  const { out, err } = glomers(writeServerAndTest(), line);
+  const { out, err } = await runLine(writeServerAndTest(), line);
   expect(out + err).toContain("AssertionError");
 });

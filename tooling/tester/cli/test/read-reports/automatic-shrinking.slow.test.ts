@@ -80,7 +80,8 @@ test("a failure with a proven cause is not shrunk", async () => {
     "--seed",
     "1",
   ];
-  const { code } = await glomers(directory.path, "test", ...args, "--nemesis-interval", "2");
+  const load = ["--node-count", "2", "--time-limit", "4", "--nemesis-interval", "1"];
+  const { code } = await glomers(directory.path, "test", ...args, ...load);
   expect(code).toBe(1);
   expect(existsSync(latest("shrunk"))).toBe(false);
 });

@@ -5,8 +5,9 @@
  * `faulty-nodes/` under random faults, and verifies every claim against the raw trace. To add a bug, see
  * `faulty-nodes/index.mjs`.
  *
- * Each node runs with one seed, and with three in the nightly tier. `CLAIM_RUNS=10000` spreads that many runs
- * over all nodes, and `CLAIM_PART=3/20` selects the third of twenty equal parts of them.
+ * The slow tier runs every fourth node of each workload with one seed, and the nightly tier runs all nodes with
+ * three. `CLAIM_RUNS=10000` spreads that many runs over the nodes, and `CLAIM_PART=3/20` selects the third of
+ * twenty equal parts of them.
  */
 
 import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
@@ -21,7 +22,9 @@ import { verifyReport } from "../utils/verify-report.ts";
 import { faultyNodes } from "./faulty-nodes/index.mjs";
 
 const CASES = workloadNames.flatMap((workload) =>
-  Object.entries(faultyNodes[workload] ?? {}).map(([bug, server]) => ({ workload, bug, server })),
+  Object.entries(faultyNodes[workload] ?? {})
+    .map(([bug, server]) => ({ workload, bug, server }))
+    .flatMap((testCase, index) => (index % 4 === 0 ? [testCase] : includeIfNightly(testCase))),
 );
 const DEFAULT_SEEDS = [1, ...includeIfNightly(2, 3)];
 const RUN_COUNT = Number(process.env.CLAIM_RUNS ?? DEFAULT_SEEDS.length * CASES.length);

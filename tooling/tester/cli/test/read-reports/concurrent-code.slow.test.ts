@@ -159,7 +159,9 @@ serve({
     },
   );
 
-  test("is shown on the node that the cause names, and loses an add other than 0", async () => {
+  test("is shown on the node that the cause names, and loses an add other than 0", {
+    tags: "nightly",
+  }, async () => {
     const { out, rows } = await report("unsaved-adds.mjs", ["challenges", "4"]);
     const [, node] = /(n\d)'s clients added/.exec(out) ?? [];
     const text = expect.stringMatching(/unsaved = \[\].*\(was \[\d+, [1-9]/);
@@ -213,7 +215,7 @@ serve({
     expect(listing).toContain("batch = 9");
   });
 
-  test("is listed without a mark if the other handler only gave up", async () => {
+  test("is listed without a mark if the other handler only gave up", { tags: "nightly" }, async () => {
     const { out, listing, marked } = await report("sending-flag.mjs", ["challenges", "3c"]);
     expect(listing).toMatch(/await call.*queue\.push.*if \(link\.sending\) return.*link\.sending = false;/s);
     expect(out).toContain("resumes background work");
@@ -222,7 +224,7 @@ serve({
 
   test.each([
     "for (const item of items) outbox.delete(item);",
-    "outboxes.set(peer, new Set([...outboxes.get(peer)!].slice(items.length)));",
+    ...includeIfNightly("outboxes.set(peer, new Set([...outboxes.get(peer)!].slice(items.length)));"),
   ])("is not blamed for another bug if it is harmless: %s", async (removal) => {
     const args = [
       "test",
@@ -314,7 +316,9 @@ test.skipIf(!hasPython)(
   },
 );
 
-test("a long report ends with the marked line that has a note, in place of a bare verdict", async () => {
+test("a long report ends with the marked line that has a note, in place of a bare verdict", {
+  tags: "nightly",
+}, async () => {
   const { out } = await report("clear-outbox.ts", ["challenges", "3c"], (source) =>
     source.replace("await node.rpc", "node.rpc"),
   );
@@ -332,7 +336,7 @@ test("a long report without such a line ends with a pointer to the listing", asy
   );
 });
 
-test("a listing shows the whole of a warning in the library's log", async () => {
+test("a listing shows the whole of a warning in the library's log", { tags: "nightly" }, async () => {
   const warning = 'The destination "0" is not a node ID. To loop over IDs, use for...of, not for...in.';
   const { listing } = await report("clear-outbox.ts", ["challenges", "3b"], (source) =>
     source.replace("known.add(message);", "node.log.warn(WARNING);").concat(`const WARNING = '${warning}';`),

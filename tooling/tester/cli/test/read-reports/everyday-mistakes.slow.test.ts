@@ -1,6 +1,8 @@
 /** The reports on mistakes that many learners make. */
+
 import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { findPythonOrWarn } from "@gossip-glomers/python/testing/python";
 import { describeFact } from "@gossip-glomers/report/terminal";
@@ -26,7 +28,7 @@ async function fail(source: string, args: readonly string[], file = "node.mjs") 
   return { code, out, path, marked: numbers.map((number) => lines[number - 1]?.trim()) };
 }
 
-test.each(["g-counter", "kafka"])(
+test.each(["g-counter", ...includeIfNightly("kafka")])(
   "a %s node that reads a missing key is told to use a default",
   async (workload) => {
     const source = `import { gCounter, kafka, kv } from "@gossip-glomers/protocol";
@@ -133,7 +135,8 @@ test("the listing shows the clear that dropped a value, and not a later one", as
 
 test("a missed latency names the node that held the value, and the line at which it waited", async () => {
   const hub = createHub("for (const value of values) pending.delete(value);");
-  const { out } = await fail(hub, ["challenges", "3d"]);
+  // Only the official test has limits.
+  const { out } = await fail(hub, ["challenges", "3d", "--maelstrom-compat"]);
   const wait = phrase("delay-wait", { node: "n0", duration: 4e9, receivers: [ANY_WORD] });
   const fact = describeFact({ kind: "delayed", duration: 4e9, count: 24 });
   // A round takes 24 times 200 ms, but the fractions of a second depend on the run.
@@ -177,10 +180,12 @@ test("the listing shows the acknowledgement that stopped the retries, in a set t
   expect(findFalseListings(out, path)).toEqual([]);
 });
 
-test.skipIf(!hasPython).each([
-  { place: "the main thread", call: "handle(json.loads(line))" },
-  { place: "another thread", call: "threading.Thread(target=handle, args=(json.loads(line),)).start()" },
-])("the line that raised a Python exception in $place is marked", async ({ call }) => {
+test
+  .skipIf(!hasPython)
+  .each([
+    { place: "another thread", call: "threading.Thread(target=handle, args=(json.loads(line),)).start()" },
+    ...includeIfNightly({ place: "the main thread", call: "handle(json.loads(line))" }),
+  ])("the line that raised a Python exception in $place is marked", async ({ call }) => {
   const source = [
     "import json, sys, threading",
     "def handle(message):",

@@ -157,7 +157,9 @@ describe.each(["server.mjs", ...includeIfNightly("bin.mjs")])("as %s", (form) =>
   });
 });
 
-test("a challenge that passes warns of timeouts during a partition, but does not list their code", async () => {
+test("a challenge that passes warns of timeouts during a partition, but does not list their code", {
+  tags: "nightly",
+}, async () => {
   const setup = [
     'const share = message("share");',
     "node.on(share, ({ values }) => { for (const value of values) seen.add(value); });",

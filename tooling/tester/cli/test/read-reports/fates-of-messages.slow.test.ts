@@ -50,7 +50,11 @@ test.each(["zero", ...includeIfNightly("null", "absent")])(
 
 test.each([
   ["refuses-some", "refused", { refused: new Map([["11", expect.any(Number)]]), ignored: 0 }],
-  ["ignores-some", "ignored", { refused: new Map(), ignored: expect.toSatisfy((count) => count > 0) }],
+  ...includeIfNightly([
+    "ignores-some",
+    "ignored",
+    { refused: new Map(), ignored: expect.toSatisfy((count) => count > 0) },
+  ] as const),
 ] as const)("if a node %s, the requests are counted and one is marked", async (mode, outcome, counts) => {
   const { path, out } = await report(mode, COUNTER);
   const run = runOfEvents(readTrace(join(path, "store/latest")).events);

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import type { Locator } from "playwright-core";
@@ -56,9 +57,11 @@ function measure(locator: Locator): Promise<Record<"top" | "right" | "bottom" | 
 
 describe.skipIf(!hasBrowser)("the first screen", () => {
   test.each([
-    ["a rejected value", "3a", "if (!message) return answer(request);", []],
     ["an exception", "3a", "seen.push(message);", [FAULTY_PLACE]],
-    ["a lost message", "3c", SHARE, [FAULTY_PLACE]],
+    ...includeIfNightly(
+      ["a rejected value", "3a", "if (!message) return answer(request);", []],
+      ["a lost message", "3c", SHARE, [FAULTY_PLACE]],
+    ),
   ])(
     "lists the code for %s beside the diagram, with the terminal's marks",
     async (_, part, statement, marks) => {

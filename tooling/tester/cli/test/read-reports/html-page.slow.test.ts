@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import {
   inVirtualTime,
@@ -92,6 +93,17 @@ function savePage(html: string): string {
 /** Runs a server in virtual time and writes the run's page. Returns its URL. */
 async function runAndWritePage(server: Server, args: string): Promise<string> {
   return savePage(renderRunPage(folder, await runServer(server, args)));
+}
+
+let lostValueHtml: string | undefined;
+
+/** Returns the URL of a new page about a lost value. The tests that only read it share one run. */
+async function writeLostValuePage(): Promise<string> {
+  lostValueHtml ??= renderRunPage(
+    folder,
+    await runServer(sendOnceBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`),
+  );
+  return savePage(lostValueHtml);
 }
 
 function copyMaelstromRun(name: string): string {
@@ -205,7 +217,7 @@ describe.runIf(hasBrowser)("the page", () => {
     await expect.poll(overflowsHorizontally).toBe(false);
   });
 
-  it.each(workloadNames)(
+  it.each(workloadNames.flatMap((name) => (name === "txn-list-append" ? [name] : includeIfNightly(name))))(
     "of %s has a headline, and shows the failing step on the first screen",
     async (workload) => {
       const args = `-w ${workload} --concurrency 6 --rate 20 --time-limit 3 --latency 5`;
@@ -224,7 +236,7 @@ describe.runIf(hasBrowser)("the page", () => {
   );
 
   it("explains a lost value accessibly, on a desktop and on a phone", async () => {
-    const url = await runAndWritePage(sendOnceBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`);
+    const url = await writeLostValuePage();
     for (const viewport of [DESKTOP, PHONE]) {
       await open(url, viewport);
       expect(await page.locator(".story [aria-pressed=true]").textContent()).toMatch(
@@ -245,7 +257,7 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await findViolations()).toEqual([]);
   });
 
-  it.each(["echo/012", "echo/015", "txn-rw-register/001", "broadcast/013"])(
+  it.each(["broadcast/013", ...includeIfNightly("echo/012", "echo/015", "txn-rw-register/001")])(
     "shows a run of the real Maelstrom, %s",
     async (name) => {
       await openStoredRun(copyMaelstromRun(name));
@@ -254,7 +266,7 @@ describe.runIf(hasBrowser)("the page", () => {
   );
 
   it("responds to the pointer, the keyboard and the URL", async () => {
-    await open(await runAndWritePage(sendOnceBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`));
+    await open(await writeLostValuePage());
     const details = page.locator(".telling .details .title");
     const steps = page.locator(".story li");
 
@@ -351,7 +363,9 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await findViolations()).toEqual([]);
   });
 
-  it("shows the listing's lines with short file names, and the whole execution on request", async () => {
+  it("shows the listing's lines with short file names, and the whole execution on request", {
+    tags: "nightly",
+  }, async () => {
     const judged = await runUniqueIds(3);
     const steps = judged.findings[0]?.story.steps ?? [];
     const file = "internal/ids/main.go";
@@ -388,9 +402,11 @@ describe.runIf(hasBrowser)("the page", () => {
   });
 
   it.each([
-    { nodeCount: 3, outcome: "failed", label: "Challenge 2 failed", isValid: false },
     { nodeCount: 1, outcome: "failed", label: "Challenge 2 failed", isValid: true },
-    { nodeCount: 1, outcome: "not judged", label: "Challenge 2 was not judged", isValid: true },
+    ...includeIfNightly(
+      { nodeCount: 3, outcome: "failed", label: "Challenge 2 failed", isValid: false } as const,
+      { nodeCount: 1, outcome: "not judged", label: "Challenge 2 was not judged", isValid: true } as const,
+    ),
   ] as const)("says $label in its title and heading (valid run: $isValid)", async (example) => {
     const { nodeCount, outcome, label, isValid } = example;
     const judged = await runUniqueIds(nodeCount);
@@ -404,7 +420,7 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await readHeadline()).toBe(headline);
   });
 
-  it("wraps a line of source beneath its own indentation", async () => {
+  it("wraps a line of source beneath its own indentation", { tags: "nightly" }, async () => {
     const judged = await runUniqueIds(3);
     const source = { file: "node.py", line: 3 };
     const findings = judged.findings.map((finding) => {
@@ -435,8 +451,8 @@ describe.runIf(hasBrowser)("the page", () => {
     }
   });
 
-  it("moves through the steps with the arrow keys", async () => {
-    await open(await runAndWritePage(sendOnceBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`));
+  it("moves through the steps with the arrow keys", { tags: "nightly" }, async () => {
+    await open(await writeLostValuePage());
     const steps = page.locator(".story li > :first-child");
     const readActiveStep = () => page.locator(".story [aria-pressed=true]").textContent();
     const sentences = await steps.allTextContents();
@@ -457,8 +473,10 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await page.getByText(/^2 of \d+$/).count()).toBe(1);
   });
 
-  it("selects the message of the selected step, and finds it by the id that the story cites", async () => {
-    await open(await runAndWritePage(sendOnceBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`));
+  it("selects the message of the selected step, and finds it by the id that the story cites", {
+    tags: "nightly",
+  }, async () => {
+    await open(await writeLostValuePage());
     const [, id = ""] = /Message (\d+)/.exec((await page.locator(".beside").textContent()) ?? "") ?? [];
     const readSelectedId = () => page.locator("#messages [aria-selected=true] .id").textContent();
     await expect.poll(readSelectedId).toBe(id);
@@ -550,7 +568,7 @@ describe.runIf(hasBrowser)("the page", () => {
     await page.locator("h1:focus").waitFor();
   });
 
-  it("calls no value missing in a correct run that was interrupted", async () => {
+  it("calls no value missing in a correct run that was interrupted", { tags: "nightly" }, async () => {
     const judged = await runServer(retryingBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`);
     const [firstDrop] = judged.run.drops.values();
     const events = judged.run.events.filter(({ at }) => at < (firstDrop?.at ?? 0) + 1e9);
@@ -573,7 +591,7 @@ describe.runIf(hasBrowser)("the page", () => {
     await expect.poll(() => page.locator("#logs [role=status]").textContent()).toMatch(/^1\s000 of 1\s001 /);
   });
 
-  it("says whether logs are empty, shortened or not stored", async () => {
+  it("says whether logs are empty, shortened or not stored", { tags: "nightly" }, async () => {
     const run = copyMaelstromRun("defects/echo--ok-control");
     const readNote = async () => {
       await openStoredRun(run);
@@ -597,7 +615,9 @@ describe.runIf(hasBrowser)("the page", () => {
     await page.waitForURL(/window=/);
   });
 
-  it("shows the whole of a run whose rejected line Maelstrom did not quote", async () => {
+  it("shows the whole of a run whose rejected line Maelstrom did not quote", {
+    tags: "nightly",
+  }, async () => {
     const run = mkdtempSync(join(folder, "unquoted-"));
     cpSync(new URL("../check-runs/crashed-maelstrom-runs/body-as-text", import.meta.url), run, {
       recursive: true,
@@ -606,7 +626,9 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await page.locator("#messages tbody tr").textContent()).toContain("init");
   });
 
-  it("names no client and no node of an operation if Maelstrom's log does not", async () => {
+  it("names no client and no node of an operation if Maelstrom's log does not", {
+    tags: "nightly",
+  }, async () => {
     const run = mkdtempSync(join(folder, "unnamed-"));
     const source = new URL("../check-runs/crashed-maelstrom-runs/interrupted-extra-field", import.meta.url);
     cpSync(source, run, { recursive: true });
@@ -638,7 +660,9 @@ describe.runIf(hasBrowser)("the page", () => {
     await tab.close();
   });
 
-  it("explains 100 further cases of a duplicate offset, each with source, and says why it stops", async () => {
+  it("explains 100 further cases of a duplicate offset, each with source, and says why it stops", {
+    tags: "nightly",
+  }, async () => {
     const args = "-w kafka --node-count 2 --concurrency 4 --rate 200 --time-limit 5";
     const original = await runServer(unreplicatedNodes.kafka, args);
     // For a returned reply, the trace cites the handler's first line as a guess.

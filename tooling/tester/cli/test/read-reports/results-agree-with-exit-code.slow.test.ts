@@ -1,7 +1,9 @@
 /** However a command ends, its JSON and JUnit results are green only if its exit code is 0. */
+
 import { execFileSync } from "node:child_process";
 import { closeSync, constants, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { NO_RESULT_YET } from "../../src/result/options.ts";
@@ -104,8 +106,10 @@ describe("test, sweep and challenges", () => {
     [`${TEST} --module right.cjs -w ./exiting-workload.mjs`, exitCode.badArguments, "process.exit", inChild],
     ["challenges --virtual --seed 1", exitCode.badArguments, "challenge 2", withAmbiguousProgram],
     [longSweep, exitCode.terminated, "SIGTERM", signalWith("SIGTERM")],
-    [longSweep, exitCode.interrupted, "SIGINT", signalWith("SIGINT")],
-    [longSweep, exitCode.hungUp, "SIGHUP", signalWith("SIGHUP")],
+    ...includeIfNightly<Ending>(
+      [longSweep, exitCode.interrupted, "SIGINT", signalWith("SIGINT")],
+      [longSweep, exitCode.hungUp, "SIGHUP", signalWith("SIGHUP")],
+    ),
   ])("%s exits with %i, and both results mention %j", async (command, code, reason, run) => {
     const folder = createProject(FILES);
     const result = await run(folder, ...command.split(" "), "--json", "--junit", join(folder, "result.xml"));

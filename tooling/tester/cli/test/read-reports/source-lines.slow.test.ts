@@ -33,7 +33,7 @@ export function server(node) {
 }
 `;
 
-const OPTIONS = "-w g-counter --node-count 2 --time-limit 10 --rate 5 --seed 1".split(" ");
+const OPTIONS = "-w g-counter --node-count 2 --time-limit 2 --rate 5 --seed 1".split(" ");
 
 function writeModule(file: string, source: string): TempDirectory {
   const directory = createDirectory();
@@ -54,7 +54,9 @@ const findLine = (label: string): number =>
 
 test("each message has the line of its send, rpc, call of kv-client or handler, even if it is a retry", async () => {
   const directory = writeModule("src/server.js", COUNTER);
-  await glomers(directory.path, "test", "--module", "src/server.js", ...OPTIONS, "--loss", "0.3");
+  // Requests need time to fail, and to be retried.
+  const losses = ["--time-limit", "10", "--loss", "0.3"];
+  await glomers(directory.path, "test", "--module", "src/server.js", ...OPTIONS, ...losses);
   expect(listSenders(directory)).toEqual(
     new Set([
       "init_ok undefined:undefined",

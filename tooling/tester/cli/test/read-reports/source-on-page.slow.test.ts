@@ -1,8 +1,10 @@
 /** The HTML report credits each step and each message to the code that ran it. */
 
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import type { Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { glomers } from "../utils/glomers.ts";
@@ -27,16 +29,25 @@ export function server(node: Node): void {
   });
 }`;
 
-async function openLostValue(): Promise<Page> {
+async function renderLostValue(): Promise<string> {
   const folder = createLibraryProject({ [FILE]: SOURCE });
   const args =
     "test -w broadcast --node-count 2 --time-limit 8 --nemesis partition --nemesis-interval 2 --seed 1";
   const { code, out, err } = await glomers(folder, ...args.split(" "), "--module", FILE);
   expect(code, out + err).toBe(1);
+  return readFileSync(join(folder, "store/latest/page.html"), "utf8");
+}
+
+/** The tests share one run. */
+let html: string | undefined;
+
+async function openLostValue(): Promise<Page> {
+  html ??= await renderLostValue();
+  const folder = createProject({ "page.html": html });
   const context = await createBrowserContext({ offline: true });
   onTestFinished(() => context.close());
   const page = await context.newPage();
-  await page.goto(pathToFileURL(join(folder, "store/latest/page.html")).href);
+  await page.goto(pathToFileURL(join(folder, "page.html")).href);
   await page.locator("#run").waitFor();
   return page;
 }

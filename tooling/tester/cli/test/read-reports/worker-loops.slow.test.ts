@@ -293,6 +293,7 @@ serve({
 
 test.skipIf(!hasPython)(
   "a Python worker that init starts is listed in a turn that loses an add",
+  { tags: "nightly" },
   async () => {
     const args = ["test", ...script("g-counter", 1, "1s n0 add 3", "1.05s n0 add 4"), "--latency", "100"];
     const { out, passages, marked } = await report("init_worker.py", args);

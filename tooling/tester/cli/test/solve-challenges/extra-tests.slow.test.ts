@@ -7,6 +7,7 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path";
 import type { Overlap } from "@gossip-glomers/challenges";
 import { planRuns } from "@gossip-glomers/challenges";
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import type { Executor } from "@gossip-glomers/runner/parts/create-executor";
 import { loadStoredCase } from "@gossip-glomers/runner/shrink/stored-case";
 import { afterAll, describe, expect, it } from "vitest";
@@ -29,15 +30,17 @@ it.each([
   { id: "3a", mode: "unwritten", name: "smoke" },
   { id: "3c", mode: "no-retry", name: "healed partition" },
   { id: "3c", mode: "drops-silent-peer", name: "final partition" },
-  { id: "3c", mode: "retries-for-15-seconds", name: "final partition" },
-  { id: "3c", mode: "gossips-newest-50", name: "final partition" },
   { id: "3c", mode: "removes-by-stale-index", name: "rolling partition" },
-  { id: "3c", mode: "credits-last-neighbour", name: "rolling partition" },
-  { id: "4", mode: "counts-resent-adds", name: "healed partition" },
   { id: "4", mode: "plain-read", name: "stale reads", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "gives-up-on-cas", name: "last add", seed: LUCKY_COUNTER_SEED },
-  { id: "4", mode: "drops-first-add", name: "stale reads" },
   { id: "5b", mode: "steps-over-gap", name: "slow node" },
+  ...includeIfNightly(
+    { id: "3c", mode: "retries-for-15-seconds", name: "final partition" },
+    { id: "3c", mode: "gossips-newest-50", name: "final partition" },
+    { id: "3c", mode: "credits-last-neighbour", name: "rolling partition" },
+    { id: "4", mode: "counts-resent-adds", name: "healed partition" },
+    { id: "4", mode: "drops-first-add", name: "stale reads" },
+  ),
 ])("the $name run of $id is the first to catch $mode", async ({ id, mode, name, seed = 1 }) => {
   const completed = await runExtraTestsOnly(id, mode, { seed });
   expect(completed.find(({ verdict }) => verdict === "failed")?.evidence.run).toBe(name);
@@ -45,7 +48,12 @@ it.each([
 
 it.each([
   { id: "4", mode: "gives-up-on-read", name: "final partition", status: "valid" },
-  { id: "3c", mode: "gives-up-on-replication", name: "rolling partition", status: "invalid" },
+  ...includeIfNightly({
+    id: "3c",
+    mode: "gives-up-on-replication",
+    name: "rolling partition",
+    status: "invalid",
+  }),
 ])(
   "bounded waits in two partitions do not add up to a failure: $mode",
   async ({ id, mode, name, status }) => {
@@ -54,7 +62,7 @@ it.each([
   },
 );
 
-it.each(["replies-without-id", "peer-replies-without-id"])(
+it.each(["replies-without-id", ...includeIfNightly("peer-replies-without-id")])(
   "a reply that no client can match is no sign of a slow node: %s",
   async (mode) => {
     const { code, out } = await run(directory.path, "challenges 4 --json", mode);
@@ -86,7 +94,7 @@ it("the report of an unmatched reply lists the line that sent it, and not the on
   expect(out).toContain("post(request.src");
 });
 
-it("a counter that needs an add on every node passes with a warning", async () => {
+it("a counter that needs an add on every node passes with a warning", { tags: "nightly" }, async () => {
   const { code, out } = await run(directory.path, "challenges 4 --virtual --json", "needs-add-on-every-node");
   expect(code).toBe(0);
   expect(JSON.parse(out).tests[0].findings).toMatchObject([
@@ -200,7 +208,9 @@ describe("a slow node that breaks beside another cluster", () => {
       .map(({ planned }) => planned.name);
   }
 
-  it("never meets one with --jobs 1", async () => expect(await runAmong("none")).toEqual([]));
+  it("never meets one with --jobs 1", { tags: "nightly" }, async () =>
+    expect(await runAmong("none")).toEqual([]),
+  );
 
   it("otherwise gets that run again alone", async () =>
     expect(await runAmong("own runs")).toEqual(["official"]));
@@ -257,7 +267,7 @@ describe("a failure in real time that no repeat would show", () => {
     expect((await glomers(directory.path, "check", store)).code).toBe(1);
   });
 
-  it("is no warning if the nodes only need a longer recovery", async () => {
+  it("is no warning if the nodes only need a longer recovery", { tags: "nightly" }, async () => {
     const executed = await runBrokenOnce("slow-gossip");
     expect(executed[0]?.run.options.recoverySeconds).toBeGreaterThan(1);
     expect(executed.flatMap(({ unexplained }) => unexplained)).toEqual([]);
@@ -278,7 +288,7 @@ it("a failure in a run whose messages the search for a storm has delayed counts 
   expect(executed[0]?.unexplained).toMatchObject([{ cause: "storm experiment" }]);
 });
 
-it.each(["answers-init-twice", "answers-init-again-before-topology"])(
+it.each(["answers-init-twice", ...includeIfNightly("answers-init-again-before-topology")])(
   "a node that --maelstrom-compat ignores is told after which message: %s",
   async (mode) => {
     const { out, err } = await run(
@@ -291,7 +301,8 @@ it.each(["answers-init-twice", "answers-init-again-before-topology"])(
 );
 
 describe("a program in virtual time", () => {
-  const COUNTER = "test -w g-counter --node-count 3 --rate 100 --time-limit 5 --json";
+  // With --verbose, a failure is not shrunk.
+  const COUNTER = "test -w g-counter --node-count 3 --rate 100 --time-limit 5 --json --verbose";
 
   it("has hops that take time, unless --latency 0 is given", async () => {
     expect((await run(directory.path, COUNTER, "lost-update")).code).toBe(1);

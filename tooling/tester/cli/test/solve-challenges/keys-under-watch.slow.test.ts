@@ -75,7 +75,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     expect(await terminal.waitForText("finished")).toMatch(/code 130\n.* icanon .* echo /s);
   });
 
-  it("skips the parts with limits, and goes back to an open part", async () => {
+  it("skips the parts with limits, and goes back to an open part", { tags: "nightly" }, async () => {
     const root = createTestDirectory().path;
     const broadcast = await createNode(root, "broadcast", "-w", "broadcast", "--empty");
     const terminal = openTerminal(broadcast, "glomers challenges 3d --watch");

@@ -1,4 +1,5 @@
 /** A TypeScript program gets its process run, whether or not Node can run it without our launcher. */
+import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { expect, it } from "vitest";
 import { createFolder, ECHO, glomers } from "../utils/built-cli.ts";
 
@@ -13,9 +14,8 @@ const FILES = {
 
 it.each([
   ["only types", 'import "./lib.ts";', false],
-  ["an enum", "enum Kind { Echo }", true],
   ["an import without an extension", 'import "./lib";', true],
-  ["an alias", 'import "@/lib.ts";', true],
+  ...includeIfNightly(["an enum", "enum Kind { Echo }", true], ["an alias", 'import "@/lib.ts";', true]),
 ])("the process run finds the bug of an executable file with %s", (_, code, hasLauncher) => {
   const folder = createFolder({ ...FILES, "echo.ts": `#!/usr/bin/env node\n${code}\n${WRONG_AS_PROCESS}` });
   const { out } = glomers(folder, "challenges 1 --module echo.ts --seed 1 --json");

@@ -18,7 +18,7 @@ for line in sys.stdin:
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
 `;
 
-it.skipIf(!hasPython)("Python may search its folder, and resolve its own path", () => {
+it.skipIf(!hasPython)("Python may search its folder, and resolve its own path", { tags: "nightly" }, () => {
   const folder = createFolder({ "echo.py": SEARCHING_ECHO, "settings/reply-type.txt": "echo_ok" });
   const { code, out, err } = glomers(folder, "challenges 1 --module echo.py --seed 1");
   expect(code, out + err).toBe(0);

@@ -17,6 +17,13 @@ it("check judges an older run", () => {
 });
 
 it("shrink repeats an older run with its arguments", () => {
+  // The budget ends the search right after the first repeat.
+  const { code, out, err } = glomers(copyOlderRun(), "shrink run --budget 0.000001");
+  expect([code, err]).toEqual([1, ""]);
+  expect(out).toMatch(/^Again .* -- --bug tells-once$/m);
+});
+
+it("shrink reduces an older run to a few operations", { tags: "nightly" }, () => {
   const { code, out, err } = glomers(copyOlderRun(), "shrink run --budget 3600");
   expect([code, err]).toEqual([1, ""]);
   expect(out).toContain("2 nodes, 3 operations, 1 fault");

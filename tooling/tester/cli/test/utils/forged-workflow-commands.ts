@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { createFolder, WRONG_ECHO } from "./built-cli.ts";
+import { SHORT_RUN_FLAGS } from "./v8-flags.ts";
 
 const BIN = join(import.meta.dirname, "../../dist/bin.js");
 
@@ -20,6 +21,7 @@ export function testEcho(...args: readonly string[]) {
   const cwd = createFolder(FILES);
   const env = { ...process.env, GITHUB_ACTIONS: "true", XDG_STATE_HOME: cwd };
   const command = [
+    ...SHORT_RUN_FLAGS,
     BIN,
     "test",
     "-w",
