@@ -147,7 +147,6 @@ browserTest("a link that opens in the same tab leaves the learner's saved code a
 
 browserTest(
   "JavaScript that an earlier release saved opens, runs, and leaves the learner's node alone",
-  { tags: "nightly" },
   async () => {
     const { code = "" } = (await decodeLink(RELEASED_LINKS.solutionOf3c)) ?? {};
     const { page, errors } = await openPage(`${PAGE_URL}#3c`);

@@ -82,7 +82,7 @@ describe.each(PROGRAMS)("$name", (node) => {
   });
 
   // The test above covers each language's confinement. Only a node with real modules reaches real files, so
-  // it tries every command before a merge.
+  // it also tries the searches before a merge.
   const tags = node.name === "with real modules" ? [] : ["nightly"];
 
   test.runIf(node.isTestable)("changes no file and leaks no secret in a search", { tags }, async () => {
@@ -93,7 +93,7 @@ describe.each(PROGRAMS)("$name", (node) => {
     await expectHarmless(project, sweep, stopsAtWrite ? exitCode.crashed : exitCode.invalid);
   });
 
-  test.runIf(node.isTestable)("changes no file and leaks no secret in a report", { tags }, async () => {
+  test.runIf(node.isTestable)("changes no file and leaks no secret in a report", async () => {
     const project = createUserProject(node);
     // This run must get as far as a report, whose listing shows the variable that holds the secret.
     const variables = `--env WRONG=1 --env ONLY_WRITE=none --env API_TOKEN=${SHELL_VARIABLES.API_TOKEN}`;
