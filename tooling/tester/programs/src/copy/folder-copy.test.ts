@@ -63,6 +63,26 @@ it("copies hidden and ignored files, links installed packages, and skips stored 
   expect(read(path, "../config/dev.json")).toBe("settings");
 });
 
+it("copies the cache in node_modules, so that a node can clear it, and links the packages beside it", async () => {
+  const user = createUser({
+    "mine/node_modules/.cache/node/state": "kept",
+    "mine/node_modules/a/index.js": "",
+  });
+  const first = await user.take();
+  expect(realpathSync(join(first.path, "node_modules/a"))).toBe(join(user.folder, "node_modules/a"));
+  rmSync(join(first.path, "node_modules/.cache"), { recursive: true });
+  await first.release();
+  const second = await user.take();
+  for (const path of [user.folder, second.path])
+    expect(read(path, "node_modules/.cache/node/state")).toBe("kept");
+});
+
+it("links the whole of a node_modules that Deno manages", async () => {
+  const user = createUser({ "mine/node_modules/.cache/state": "", "mine/node_modules/.deno/.deno.lock": "" });
+  const { path } = await user.take();
+  expect(realpathSync(join(path, "node_modules"))).toBe(join(user.folder, "node_modules"));
+});
+
 it("keeps a link into the folder inside the copy, even if the link is absolute", async () => {
   const user = createUser({ "mine/data/n0": "" });
   symlinkSync("data", join(user.folder, "relative"));
@@ -173,8 +193,11 @@ it("saves only the files that the nodes wrote", async () => {
   expect(lstatSync(join(user.folder, ".env")).isFile()).toBe(true);
 });
 
-it("refuses a folder that is too large, and names its largest entry and the way out", async () => {
-  const user = createUser({ "mine/videos/a.mp4": "" });
-  truncateSync(join(user.folder, "videos/a.mp4"), 501 * 2 ** 20);
-  await expect(user.take()).rejects.toThrow(/more than 500 MB.*"videos".*smaller folder/);
-});
+it.each(["videos", "node_modules/.cache"])(
+  "refuses a folder that is too large, and names its largest entry, %s, and the way out",
+  async (name) => {
+    const user = createUser({ [`mine/${name}/a.mp4`]: "" });
+    truncateSync(join(user.folder, name, "a.mp4"), 501 * 2 ** 20);
+    await expect(user.take()).rejects.toThrow(new RegExp(`more than 500 MB.*"${name}".*smaller folder`));
+  },
+);

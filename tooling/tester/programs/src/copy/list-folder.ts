@@ -17,7 +17,8 @@ import {
 const MAX_ENTRIES = 20_000;
 const MAX_MEGABYTES = 500;
 
-const LINKED_NAMES: ReadonlySet<string> = new Set([".git", "node_modules"]);
+/** By convention, programs keep their own files in this subfolder of `node_modules`. */
+const CACHE_NAME = ".cache";
 
 const LIBRARY = /\.(jar|node|dylib|so[.\d]*)$/;
 
@@ -74,15 +75,24 @@ export function isCopied(file: string, folder: string): boolean {
   return parents.every((parent) => chooseTreatment(parent, listNames(parent)) === "copy");
 }
 
-type ChooseTreatment = (folder: string, names: readonly string[]) => "copy" | "link" | "skip";
+/** `link packages` creates the folder, copies its cache, and links to each of its other entries. */
+type Treatment = "copy" | "link" | "link packages" | "skip";
+
+type ChooseTreatment = (folder: string, names: readonly string[]) => Treatment;
 
 /** Folders that Git ignores are copied too, because a node's `data` folder is usually one of them. */
 const chooseTreatment: ChooseTreatment = (folder, names) => {
   const name = basename(folder);
   if (RUN_FOLDER.test(name) || name.startsWith(RunFolders.PREFIX)) return "skip";
+  if (name === "node_modules") return choosePackagesTreatment(names);
   const isGenerated = names.some((each) => GENERATED_FOLDER_MARKS.has(each));
-  return isGenerated || LINKED_NAMES.has(name) ? "link" : "copy";
+  return isGenerated || name === ".git" ? "link" : "copy";
 };
+
+/** Deno cannot load packages through separate links in a `node_modules` that it manages, so we link all of that. */
+function choosePackagesTreatment(names: readonly string[]): Treatment {
+  return names.includes(CACHE_NAME) && !names.includes(".deno") ? "link packages" : "link";
+}
 
 /** Reads folders asynchronously, because this thread may be delivering the messages of another run. */
 async function* walk(top: string, choose: ChooseTreatment): AsyncIterable<readonly [string, Entry]> {
@@ -93,11 +103,12 @@ async function* walk(top: string, choose: ChooseTreatment): AsyncIterable<readon
     const names = await readdir(folder).catch(() => []);
     const treatment = folder === top ? "copy" : choose(folder, names);
     if (treatment === "link") yield [folder, createLink(folder)];
-    if (treatment !== "copy") continue;
+    if (treatment === "link" || treatment === "skip") continue;
     if (folder !== top) yield [folder, { kind: "folder", stamp: `folder ${statIfPresent(folder)?.mode}` }];
     for (const name of names) {
       const path = join(folder, name);
-      const entry = ifAccessible(() => readEntry(path));
+      const isPackage = treatment === "link packages" && name !== CACHE_NAME;
+      const entry = isPackage ? createLink(path) : ifAccessible(() => readEntry(path));
       if (entry?.kind === "folder") folders.push(path);
       else if (entry !== undefined) yield [path, entry];
     }
@@ -156,11 +167,12 @@ function countBytes(entry: Entry): number {
   return entry.kind === "file" ? entry.bytes : 0;
 }
 
-/** Returns the name of the entry of `folder` that accounts for the most of `contents`. */
+/** Returns the entry of `folder` that accounts for the most of `contents`. In `node_modules`, that is the cache. */
 function findLargest(folder: string, contents: Listing, measure: (entry: Entry) => number): string {
   const sizes = new Map<string, number>();
   for (const [path, entry] of contents) {
-    const [name = ""] = relative(folder, path).split(sep);
+    const [first = ""] = relative(folder, path).split(sep);
+    const name = first === "node_modules" ? join(first, CACHE_NAME) : first;
     sizes.set(name, (sizes.get(name) ?? 0) + measure(entry));
   }
   const [name] = sizes.entries().reduce((largest, each) => (each[1] > largest[1] ? each : largest));
