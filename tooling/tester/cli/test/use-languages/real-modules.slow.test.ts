@@ -237,18 +237,113 @@ test("a module that a handler imports by a computed path works in the same copy"
   expect(readdirSync(join(folder, "data"))).toEqual(["keep"]);
 });
 
-test("a module that rewrites a file and then loads it gets the new content", async () => {
-  const preamble = `${USES_VM}
-    import { writeFileSync } from "node:fs";
+describe("a module that writes files as it loads", () => {
+  const PRELUDE = `${USES_VM}
+    import fs from "node:fs";
     import { createRequire } from "node:module";
-    const path = import.meta.dirname + "/settings.json";
-    writeFileSync(path, '"new"');
-    const settings = createRequire(import.meta.url)(path);`;
-  const source = writeEchoServer('if (settings !== "new") return { echo: settings };', preamble);
-  const folder = createLibraryProject({ "server.mjs": source, "settings.json": '"old"' });
+    import { state } from "./state.mjs";
+    const locate = (name) => import.meta.dirname + "/" + name;
+    const write = (name, text) => fs.writeFileSync(locate(name), text);`;
+  const SET_STATE = JSON.stringify('import { state } from "./state.mjs"; state.value = "new";');
+  const FILES = {
+    "state.mjs": "export const state = {};",
+    "settings.json": '"old"',
+    "reader.mjs": 'export { default } from "./settings.json" with { type: "json" };',
+    "importer.mjs": 'import "./generated.mjs";',
+    "lib/index.mjs": 'import { state } from "../state.mjs"; state.value = "new";',
+  };
+  const TEST = "test -w echo --node-count 2 --time-limit 1 --seed 1 --module server.mjs".split(" ");
+
+  /** The server answers correctly only if `statements` have set `state.value` to "new". */
+  function createWritingProject(statements: string, handler = ""): string {
+    const check = `${handler} if (state.value !== "new") return { echo: state.value };`;
+    return createLibraryProject({ ...FILES, "server.mjs": writeEchoServer(check, PRELUDE + statements) });
+  }
+
+  test.each([
+    [
+      "gets rewritten JSON through a computed import",
+      `write("settings.json", '"new"'); state.value = (await import(locate("reader.mjs"))).default;`,
+    ],
+    [
+      "gets rewritten JSON through an import by name",
+      `write("settings.json", '"new"'); state.value = (await import("./reader.mjs")).default;`,
+    ],
+    [
+      "shares its modules with generated code",
+      `write("generated.mjs", ${SET_STATE}); await import(locate("importer.mjs"));`,
+    ],
+    ...includeIfNightly(
+      [
+        "gets rewritten JSON through require",
+        `write("settings.json", '"new"'); state.value = createRequire(import.meta.url)(locate("settings.json"));`,
+      ],
+      [
+        "shares its modules with generated TypeScript",
+        `write("generated.ts", "enum Kind { A }" + ${SET_STATE}); await import(locate("generated.ts"));`,
+      ],
+      [
+        "may delete a file that it has imported",
+        `const name = crypto.randomUUID() + ".mjs";
+        write(name, 'export default "new";');
+        state.value = (await import(locate(name))).default;
+        fs.rmSync(locate(name));`,
+      ],
+      [
+        "may generate another file each time",
+        `const name = "generated-" + fs.readdirSync(import.meta.dirname).length + ".mjs";
+        write(name, 'export default "new";');
+        state.value = (await import(locate(name))).default;`,
+      ],
+    ),
+  ])("%s, and leaves the user's files unchanged", async (_, statements) => {
+    const folder = createWritingProject(statements);
+    const names = readdirSync(folder);
+    const { code, out, err } = await glomers(folder, ...TEST);
+    expect(code, out + err).toBe(exitCode.valid);
+    expect(readdirSync(folder).filter((name) => !names.includes(name))).toEqual(["store"]);
+    expect(readFileSync(join(folder, "settings.json"), "utf8")).toBe('"old"');
+  });
+
+  test("shares its modules with a file that it imports by its real path", async () => {
+    const folder = createWritingProject("await import(process.env.PLUGIN);");
+    const { code, out, err } = await glomers(folder, ...TEST, "--env", `PLUGIN=${folder}/lib/index.mjs`);
+    expect(code, out + err).toBe(exitCode.valid);
+  });
+
+  test("logs the original path and line of an error in generated TypeScript", {
+    tags: "nightly",
+  }, async () => {
+    const source = JSON.stringify(
+      'enum Kind { A }\n\nexport function fail() { throw new Error("planted"); }',
+    );
+    const statements = `write("generated.ts", ${source}); const { fail } = await import(locate("generated.ts"));`;
+    const folder = createWritingProject(statements, "fail();");
+    await glomers(folder, ...TEST);
+    expect(readStoredText(join(folder, "store/latest/node-logs/n0.log"))).toMatch(/ \(?generated\.ts:3/);
+  });
+
+  test("gets the original path of a syntax error in generated code", { tags: "nightly" }, async () => {
+    const folder = createWritingProject(
+      'write("generated.mjs", "let let;"); await import(locate("generated.mjs"));',
+    );
+    const { err } = await glomers(folder, ...TEST);
+    expect(err).toContain(`${join(folder, "generated.mjs")}:1:5`);
+    expect(err).not.toContain("/copy-");
+  });
+});
+
+test("a file that is imported with a query loads from the copy", async () => {
+  const folder = createLibraryProject({
+    "server.mjs": writeEchoServer("", `${USES_VM} import "./clear.mjs?version=1";`),
+    "clear.mjs": `import { rmSync } from "node:fs";
+      rmSync(new URL("data", import.meta.url), { recursive: true, force: true });`,
+    "data/keep": "",
+  });
   const args = "test -w echo --node-count 1 --time-limit 1 --seed 1 --module server.mjs".split(" ");
-  const { code, out } = await glomers(folder, ...args);
-  expect(code, out).toBe(exitCode.valid);
+  const { code, out, err } = await glomers(folder, ...args);
+  expect(code, out + err).toBe(exitCode.valid);
+  expect(readdirSync(join(folder, "data"))).toEqual(["keep"]);
 });
 
 test("I/O that outlasts the run does not reach the test's folder", async () => {

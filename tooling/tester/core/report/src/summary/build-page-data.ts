@@ -40,7 +40,7 @@ import { listFindings, summarizeRun } from "./run-summary.ts";
 const DEBUG_NOTE =
   "This runs a single node, sends it the same messages again, and stops before the messages that led to the failure.";
 
-/** What a run's folder adds to the run. */
+/** The parts of a page that come from other files in the run's folder, and not from its trace. */
 interface PageExtras {
   /** The command that runs the faulty node under a debugger. */
   readonly debugCommand?: string | null;

@@ -260,9 +260,7 @@ export class ModuleLoader {
       filename,
       dirname,
       main: script === this.#main,
-      ...(packages && {
-        resolve: (specifier: string) => packages.resolve(filename, specifier),
-      }),
+      ...(packages && { resolve: (specifier: string) => packages.resolve(filename, specifier) }),
     };
     const createBody = Object(this.#host.realm.run(script.script));
     const body = createBody(
@@ -370,9 +368,10 @@ export class ModuleLoader {
     if (!PATH_SPECIFIER.test(specifier)) return -1;
     const given = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
     const path = posix.resolve(posix.dirname(this.#toFilename(from)), given);
-    return this.#scripts.findIndex(({ module }) =>
-      [this.#toFilename(module), this.#toFilename(module).replace(/\.\w+$/, "")].includes(path),
-    );
+    const matches = (filename: string): boolean =>
+      path === filename || path === filename.replace(/\.\w+$/, "");
+    // A server may also know a module's real path, for example from an environment variable.
+    return this.#scripts.findIndex(({ module }) => matches(this.#toFilename(module)) || matches(module.path));
   }
 
   #toFilename(module: CompiledModule): string {

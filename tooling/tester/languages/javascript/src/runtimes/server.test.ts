@@ -17,5 +17,5 @@ test.each([
   "unique-ids",
 ])("the nodes of the library's template %s share a realm, which is faster", async (name) => {
   const { uses } = await buildServerProgram(join(directory, `${name}.ts`), [], { directory });
-  expect(uses.revealing).toBeUndefined();
+  expect(uses.unshareable).toBeUndefined();
 });

@@ -36,20 +36,23 @@ const LIBRARY_PACKAGES: ReadonlySet<unknown> = new Set([
   "@gossip-glomers/kv-client",
 ]);
 
-/**
- * @param computedFiles - files that the server loads through a path computed at run time
- * @throws {InvalidValue} with the reason and a remedy, if a file has a syntax error or an unresolved import
- */
+interface ServerSettings extends BuildSettings {
+  /** Files that the server loads through a path computed at run time. */
+  readonly computedFiles?: readonly string[];
+  /** Returns the path from which to read a file. */
+  readonly relocate?: (file: string) => string;
+}
+
+/** @throws {InvalidValue} with the reason and a remedy, if a file has a syntax error or an unresolved import */
 export async function buildServerProgram(
   path: string,
   args: readonly string[],
-  settings: BuildSettings,
-  computedFiles: readonly string[] = [],
+  settings: ServerSettings,
 ): Promise<ServerProgram> {
-  const { directory } = settings;
-  const entry = realpathSync(path);
+  const { directory, computedFiles = [], relocate = (file) => file } = settings;
+  const entry = relocate(realpathSync(path));
   const folder = findProgramFolder(entry);
-  const graph = new ModuleGraph(entry, { isExternal: (file) => isPackageFile(file, folder) });
+  const graph = new ModuleGraph(entry, { isExternal: (file) => isPackageFile(file, folder), relocate });
   for (const file of computedFiles) graph.add(file);
   const isBuild = (file: string): boolean => graph.sources.get(file)?.texts !== undefined;
   const isOwn = (file: string): boolean =>
@@ -69,7 +72,7 @@ export async function buildServerProgram(
   const sources = graph.readTexts(graph.files.filter(hasSource), directory);
   const root = { folder, directory, otherFiles: [...sources.keys()] };
   const uses = findUses(modules, packageImports.filter(isLibraryImport), graph);
-  const hasRealFiles = uses.revealing !== undefined;
+  const hasRealFiles = uses.unshareable !== undefined;
   return {
     language: "server",
     isServerModule: true,
@@ -97,7 +100,7 @@ function findUses(
       return libraryImports.some((each) => each.specifier === specifier) ? "library" : "other";
     });
     // CommonJS needs isolation, because a forgotten `let` creates a global in sloppy mode.
-    if (module.format === "commonjs") found.revealing ??= { name: "CommonJS", line: 1 };
+    if (module.format === "commonjs") found.unshareable ??= { name: "CommonJS", line: 1 };
     for (const [kind, { name, line }] of Object.entries(found)) {
       const origin = findOrigin(module, line) ?? { file: module.userPath, line };
       uses = { [kind]: { name, file: origin.file, line: origin.line }, ...uses };

@@ -23,7 +23,7 @@ test.each([
   'Object.prototype.hasOwnProperty.call({}, "key"); Array.prototype.push.apply([], [1]);',
   "new BigUint64Array(1); new Uint16Array(1);",
 ])("the nodes may share a realm: %s", (code) => {
-  expect(inspect(code).revealing).toBeUndefined();
+  expect(inspect(code).unshareable).toBeUndefined();
 });
 
 test.each([
@@ -52,7 +52,7 @@ test.each([
   ['import { Node } from "library"; Object.assign(Node.prototype, { seen: new Set() });', "Node.prototype"],
   ["with ({}) {}", "syntax"],
 ])("a node could tell that it shares its realm: %s", (code, name) => {
-  expect(inspect(code).revealing?.name).toBe(name);
+  expect(inspect(code).unshareable?.name).toBe(name);
 });
 
 test.each([
@@ -68,8 +68,8 @@ test.each([
 test("a module that mentions an export of a future Node needs isolated nodes, which refuse it", () => {
   Reflect.set(events, "readFutureClock", Date.now);
   onTestFinished(() => void Reflect.deleteProperty(events, "readFutureClock"));
-  expect(inspect('import { readFutureClock } from "node:events";').revealing?.name).toBe("node:events");
-  expect(inspect('import { once } from "node:events";').revealing).toBeUndefined();
+  expect(inspect('import { readFutureClock } from "node:events";').unshareable?.name).toBe("node:events");
+  expect(inspect('import { once } from "node:events";').unshareable).toBeUndefined();
 });
 
 test("the first call that prints to stdout is found, with its line", () => {

@@ -76,7 +76,7 @@ export interface Use {
 /** A module's notable references, by category. Only the first in each category is kept. */
 export interface ModuleUses {
   /** Code that could behave differently if nodes share their globals. */
-  revealing?: Use;
+  unshareable?: Use;
   /**
    * Code that needs real Node.js APIs, such as `net`. It works in the shared realm, but fails in a simulated
    * standalone program.
@@ -97,7 +97,7 @@ export interface ModuleUses {
  */
 export function inspectModule(code: string, classify: (specifier: string) => ModuleKind): ModuleUses {
   const program = parseModule(code);
-  if (program === null) return { revealing: { name: "syntax", line: 1 } };
+  if (program === null) return { unshareable: { name: "syntax", line: 1 } };
   const uses: ModuleUses = {};
   /** The local names of imports that all nodes share. */
   const sharedImports = new Set<string>();
@@ -108,7 +108,7 @@ export function inspectModule(code: string, classify: (specifier: string) => Mod
 
   function inspectSpecifier(source: AnyNode): void {
     if (source.type !== "Literal" || typeof source.value !== "string") {
-      note("revealing", "a module by a computed name", source);
+      note("unshareable", "a module by a computed name", source);
       return;
     }
     const specifier = source.value;
@@ -116,7 +116,7 @@ export function inspectModule(code: string, classify: (specifier: string) => Mod
     if (TIMER_MODULES.test(specifier)) note("timer", specifier, source);
     if (classify(specifier) !== "other") return;
     if (SHAREABLE_BUILTINS.test(specifier) && !mentionsUnsupportedExport(code, specifier)) return;
-    note("revealing", specifier, source);
+    note("unshareable", specifier, source);
     if (!isBuiltin(specifier)) note("package", specifier, source);
   }
 
@@ -130,7 +130,7 @@ export function inspectModule(code: string, classify: (specifier: string) => Mod
     // A prototype may be changed by any function that it is passed to, such as `Object.assign`.
     const exposesPrototype = members.includes("prototype") && !(isCalled && BORROWED_METHOD.test(path));
     const mayChange = exposesPrototype || (members.length > 0 && isWritten(outer, parent));
-    if ((isShared || isGlobal) && mayChange) note("revealing", path, node);
+    if ((isShared || isGlobal) && mayChange) note("unshareable", path, node);
     if (name === "require" && parent.type === "CallExpression" && isCalled && parent.arguments[0])
       inspectSpecifier(parent.arguments[0]);
     if (!isGlobal) return;
@@ -139,7 +139,7 @@ export function inspectModule(code: string, classify: (specifier: string) => Mod
     if (MACHINE_MEMBERS.test(path)) note("machine", path, node);
     const isRead = members.length > 0 || isCalled || isCompared(node, parent);
     const isAllowed = FREELY_USED.has(name) || (READ_ONLY.has(name) && isRead);
-    if (!isAllowed || isWritten(outer, parent)) note("revealing", path, node);
+    if (!isAllowed || isWritten(outer, parent)) note("unshareable", path, node);
   }
 
   for (const statement of program.body) {

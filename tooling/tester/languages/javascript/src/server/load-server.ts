@@ -6,13 +6,14 @@
  * packages, and `inspect-module.ts` decides when that is safe. A server that cannot be evaluated twice in one
  * realm is rejected with `NeedsIsolation`.
  */
+import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import type { Script } from "node:vm";
 import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { NeedsIsolation } from "@gossip-glomers/host/load-errors";
 import type { LoadedProgram, Nodes } from "@gossip-glomers/host/loaded-program";
-import { getCopyRoot, restorePaths } from "@gossip-glomers/host/worker/current-copy";
+import { findInCopy, getCopyRoot, restorePaths } from "@gossip-glomers/host/worker/current-copy";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   type NodeGuard,
@@ -21,6 +22,7 @@ import {
   simulatedGlobals,
 } from "@gossip-glomers/simulator";
 import { nodeGuard } from "@gossip-glomers/simulator/node";
+import { readIfPresent } from "@gossip-glomers/trace/file-system";
 import { createHooks, HOOKS_GLOBAL } from "../record/hooks.ts";
 import { recordInput } from "../record/record-input.ts";
 import { ScriptRecorder } from "../record/script-recorder.ts";
@@ -41,6 +43,9 @@ import { createSenderLocator } from "./sender-locator.ts";
 
 const MAX_PRINTED_FRAMES = 10;
 
+/** Ends the rebuilds of a server that generates a new file whenever it loads. Node.js then loads that file. */
+const MAX_REBUILDS = 100;
+
 /** Is called whenever a node is about to run. */
 type OnStep = (node: string) => void;
 
@@ -49,6 +54,12 @@ type Evaluate = (
   node: ScopedNode,
   recordingHooks?: object,
 ) => { readonly exports: unknown } | Promise<{ readonly exports: unknown }>;
+
+interface EvaluatedProgram {
+  readonly program: ServerProgram;
+  readonly packages: Packages;
+  readonly exports: unknown;
+}
 
 /**
  * Evaluates the module twice. The first evaluation checks its exports and parses its arguments. The second
@@ -62,7 +73,7 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
   Object.assign(process.env, built.env);
   const selectDirectory = chooseDirectorySelector(built);
   if (dataDirectory !== undefined) process.env.GLOMERS_DATA_DIR = dataDirectory;
-  const { program, packages, exports } = await evaluateWhole(built, new Set());
+  const { program, packages, exports } = await evaluateWhole(built);
   const evaluate = compileModules(program, packages);
   const getServer = await configureServer(exports, program.args, program.env).catch((error: unknown) => {
     throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
@@ -146,39 +157,41 @@ function withoutFiles(environment: CreateEnvironment): Nodes {
 }
 
 /**
- * Evaluates the program. If it loads files by computed paths, rebuilds it with those files included.
- * Otherwise Node.js would load the files itself, and they would import separate instances of the user's
- * modules.
- *
- * @param hasLoaded - whether an earlier evaluation has succeeded
+ * Evaluates the program, and rebuilds it until the build contains the code that it really loads. That includes files
+ * that it imports by computed paths. Otherwise Node.js would load those files itself, and they would import separate
+ * instances of the user's modules.
  */
-async function evaluateWhole(
-  program: ServerProgram,
-  computedFiles: Set<string>,
-  hasLoaded = false,
-): Promise<{ readonly program: ServerProgram; readonly packages: Packages; readonly exports: unknown }> {
-  mapStacks(program);
-  const packages = await importPackages(program.packageImports).catch((error: unknown) => {
-    throw describeImportError(program, error);
-  });
-  const knownCount = computedFiles.size;
-  const evaluate = compileModules(program, collectComputedImports(packages, computedFiles));
-  const [result] = await Promise.allSettled([evaluateOutsideRun(evaluate)]);
-  const [entry] = program.modules;
-  if (computedFiles.size > knownCount && entry !== undefined) {
-    const { buildServerProgram } = await import("./build-server.ts");
-    const { modules, packageImports, root } = await buildServerProgram(
-      entry.path,
-      program.args,
-      { directory: program.root.directory },
-      [...computedFiles],
-    );
-    const rebuilt = { ...program, modules, packageImports, root };
-    return evaluateWhole(rebuilt, computedFiles, hasLoaded || result.status === "fulfilled");
+async function evaluateWhole(built: ServerProgram): Promise<EvaluatedProgram> {
+  const computedFiles = new Set<string>();
+  let program = built;
+  let hasLoaded = false;
+  for (let rebuildCount = 0; ; rebuildCount += 1) {
+    mapStacks(program);
+    const packages = await importPackages(program.packageImports).catch((error: unknown) => {
+      throw describeImportError(program, error);
+    });
+    const knownFiles = new Set(computedFiles);
+    const evaluate = compileModules(program, collectComputedImports(packages, computedFiles));
+    const [result] = await Promise.allSettled([evaluateOutsideRun(evaluate)]);
+    hasLoaded ||= result.status === "fulfilled";
+
+    // Skip temporary files, which the server deleted after it imported them.
+    const files = [...computedFiles].filter((file) => existsSync(file));
+    const hasNewFile = files.some((file) => !knownFiles.has(file));
+    const isOutdated = hasNewFile || (program === built && hasRewrittenModule(built));
+    if (isOutdated && rebuildCount < MAX_REBUILDS) {
+      const { rebuildServer } = await import("./rebuild-server.ts");
+      program = await rebuildServer(program, files);
+      continue;
+    }
+    if (result.status === "fulfilled") return { program, packages, exports: result.value.exports };
+    throw hasLoaded ? describeRepeatError(result.reason) : describeImportError(program, result.reason);
   }
-  if (result.status === "fulfilled") return { program, packages, exports: result.value.exports };
-  if (hasLoaded) throw describeRepeatError(result.reason);
-  throw describeImportError(program, result.reason);
+}
+
+/** Whether the server has changed one of its modules in the copy. The first build read the originals. */
+function hasRewrittenModule({ modules, hasRealFiles }: ServerProgram): boolean {
+  return hasRealFiles && modules.some(({ path }) => readIfPresent(findInCopy(path)) !== readIfPresent(path));
 }
 
 async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typeof Node | undefined> {
@@ -196,7 +209,7 @@ function compileModules({ modules, hasRealFiles }: ServerProgram, packages: Pack
     const scope = createNodeScope(node, (from) => loader.createRequire(from));
     const variables = { ...scope.globals, [HOOKS_GLOBAL]: recordingHooks };
     const realm = { global: globalThis, run: (script: Script) => factories.get(script)(variables) };
-    // With real files, a path that is built from `import.meta` must lead to the copy of the user's folder.
+    // With real modules, a path that is built from `import.meta` must lead to the copy of the user's folder.
     const directory = hasRealFiles ? `${getCopyRoot()}/` : "/";
     const host = { realm, getBuiltin: scope.getBuiltin, packages, directory };
     const loader: ModuleLoader = new ModuleLoader(scripts, host);

@@ -5,7 +5,7 @@
  */
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
-import { restorePaths } from "@gossip-glomers/host/worker/current-copy";
+import { restorePaths, toCopyUrl } from "@gossip-glomers/host/worker/current-copy";
 import { resolveWithLoaders } from "../build/node-loaders.ts";
 import { type Packages, toEsExports } from "../run/module-loader.ts";
 import { describeMissingExport, type PackageImport } from "./program.ts";
@@ -16,7 +16,9 @@ import { describeMissingExport, type PackageImport } from "./program.ts";
  */
 export async function importPackages(imports: readonly PackageImport[]): Promise<Packages> {
   const imported = new Map<string, object>();
-  for (const { importer, specifier, url, names } of imports) {
+  for (const { importer, specifier, url: original, names } of imports) {
+    // A relative import, such as `./a.js?v=1`, names one of the user's files, so load its copy.
+    const url = specifier.startsWith(".") ? toCopyUrl(original) : original;
     const namespace = names === null ? await import(url).catch(() => null) : await import(url);
     if (namespace === null) continue;
     const missing = names?.find((name) => !(name in namespace));

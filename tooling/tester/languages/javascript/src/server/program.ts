@@ -9,7 +9,10 @@ import type { SourceRoot } from "./sender-locator.ts";
 export interface ServerProgram extends LoadableProgram {
   readonly language: "server";
   readonly isServerModule: true;
-  /** Only a module that could tell that it shares its realm can reach `process.env` or a file. */
+  /**
+   * Whether the server uses anything outside the allowlists of `inspect-module.ts`. In a shared realm it then gets
+   * Node's real modules, which can reach files, so it runs in a copy of the user's folder.
+   */
   readonly hasRealFiles: boolean;
   /**
    * Each node gets a separate instance of these modules. The entry point comes first, and all paths are

@@ -33,7 +33,8 @@ export const REAL_FILES: MachineView = {
 
   canonicalize(names) {
     const [first, second] = names;
-    // The node's data directory hides a real folder of that name, which therefore keeps the prefix.
+    // Drop the prefix, so that both paths of a file lead to the same entry on the node's disk. Keep it for a real
+    // folder with the data directory's name, because the shorter path belongs to the node's data directory.
     const isAlias = `/${first}` === MACHINE_ROOT && `/${second}` !== DATA_DIRECTORY;
     return isAlias ? names.slice(1) : names;
   },
