@@ -94,9 +94,13 @@ export function decideOutcome(judged: JudgedRun): RunSummary["outcome"] {
   return judged.part?.finding || failsOnlyForExit(judged) ? "failed" : toStatus(judged.valid);
 }
 
-/** Maelstrom's checkers ignore a node's exit, so it is no part of their verdict. The test still fails. */
+/**
+ * Maelstrom's checkers ignore a node's exit, so it is no part of their verdict. The test still fails, unless it was
+ * interrupted and so has no verdict.
+ */
 function failsOnlyForExit(judged: JudgedRun): boolean {
-  if (judged.valid === false || !hasNodeExited(judged.run)) return false;
+  const { interrupted = null } = judged;
+  if (judged.valid === false || interrupted !== null || !hasNodeExited(judged.run)) return false;
   return judged.valid === true || judged.header.options["maelstrom-compat"] === true;
 }
 

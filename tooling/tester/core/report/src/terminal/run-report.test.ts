@@ -206,6 +206,24 @@ Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
     expect(rest.join("\n")).toContain("interrupted by SIGINT");
   });
 
+  it("fails a run under --maelstrom-compat for a node's exit, unless it was interrupted", () => {
+    const exited: RunResult = {
+      ...run,
+      header: createHeader("-w echo --node-count 1 --maelstrom-compat"),
+      run: new TraceBuilder()
+        .fault(1, "n0", { fault: "exited", code: 3, signal: null, stdout: [], stderr: [] })
+        .run(),
+      valid: "unknown",
+      status: "crashed",
+      findings: [{ ...stdoutError, kind: "exited" }],
+    };
+    const options = { store, colours: false };
+    expect(renderRunReport(exited, options)).toMatch(/^FAILED /);
+    expect(renderRunReport({ ...exited, interrupted: "interrupted by SIGINT" }, options)).toMatch(
+      /^UNKNOWN /,
+    );
+  });
+
   it("ends by saying that a node exited, even if the history is valid", () => {
     const text = renderRunReport({ ...run, status: "crashed" }, { store, colours: false });
     expect(text.split("\n").at(-1)).toMatch(/^A node exited: .*255/);
