@@ -193,7 +193,7 @@ it("saves only the files that the nodes wrote", async () => {
   expect(lstatSync(join(user.folder, ".env")).isFile()).toBe(true);
 });
 
-it.each(["videos", "node_modules/.cache"])(
+it.each(["videos", "app/node_modules/.cache"])(
   "refuses a folder that is too large, and names its largest entry, %s, and the way out",
   async (name) => {
     const user = createUser({ [`mine/${name}/a.mp4`]: "" });

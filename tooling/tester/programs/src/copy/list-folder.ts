@@ -167,12 +167,14 @@ function countBytes(entry: Entry): number {
   return entry.kind === "file" ? entry.bytes : 0;
 }
 
-/** Returns the entry of `folder` that accounts for the most of `contents`. In `node_modules`, that is the cache. */
+/** Returns the entry of `folder`, or the `node_modules/.cache` in it, that accounts for the most of `contents`. */
 function findLargest(folder: string, contents: Listing, measure: (entry: Entry) => number): string {
   const sizes = new Map<string, number>();
   for (const [path, entry] of contents) {
-    const [first = ""] = relative(folder, path).split(sep);
-    const name = first === "node_modules" ? join(first, CACHE_NAME) : first;
+    const names = relative(folder, path).split(sep);
+    const packagesIndex = names.indexOf("node_modules");
+    const isInCache = packagesIndex >= 0 && names[packagesIndex + 1] === CACHE_NAME;
+    const name = join(...names.slice(0, isInCache ? packagesIndex + 2 : 1));
     sizes.set(name, (sizes.get(name) ?? 0) + measure(entry));
   }
   const [name] = sizes.entries().reduce((largest, each) => (each[1] > largest[1] ? each : largest));
