@@ -273,7 +273,20 @@ describe("a module that writes files as it loads", () => {
       "shares its modules with generated code",
       `write("generated.mjs", ${SET_STATE}); await import(locate("importer.mjs"));`,
     ],
+    [
+      "keeps the JSON that it imported before it rewrote the file",
+      `import settings from "./settings.json" with { type: "json" };
+      write("settings.json", "");
+      if (settings === "old") await import(locate("lib/index.mjs"));`,
+    ],
     ...includeIfNightly(
+      [
+        "keeps the JSON that it required before it deleted the file",
+        `const require = createRequire(import.meta.url);
+        const settings = require("./settings.json");
+        fs.rmSync(locate("settings.json"), { force: true });
+        if (settings === "old") await import(locate("lib/index.mjs"));`,
+      ],
       [
         "gets rewritten JSON through require",
         `write("settings.json", '"new"'); state.value = createRequire(import.meta.url)(locate("settings.json"));`,
@@ -311,6 +324,14 @@ describe("a module that writes files as it loads", () => {
     expect(code, out + err).toBe(exitCode.valid);
   });
 
+  test("gets a file that it rewrote and imported by its real path", { tags: "nightly" }, async () => {
+    const folder = createWritingProject(
+      `fs.writeFileSync(process.env.PLUGIN, ${SET_STATE}); await import(process.env.PLUGIN);`,
+    );
+    const { code, out, err } = await glomers(folder, ...TEST, "--env", `PLUGIN=${folder}/reader.mjs`);
+    expect(code, out + err).toBe(exitCode.valid);
+  });
+
   test("logs the original path and line of an error in generated TypeScript", {
     tags: "nightly",
   }, async () => {
@@ -333,16 +354,19 @@ describe("a module that writes files as it loads", () => {
   });
 });
 
-test("a file that is imported with a query loads from the copy", async () => {
+test("a file that is imported with a query loads from the copy, and the log shows its original path", async () => {
   const folder = createLibraryProject({
-    "server.mjs": writeEchoServer("", `${USES_VM} import "./clear.mjs?version=1";`),
-    "clear.mjs": `import { rmSync } from "node:fs";
-      rmSync(new URL("data", import.meta.url), { recursive: true, force: true });`,
+    "server.mjs": writeEchoServer("read();", `${USES_VM} import { read } from "./store.mjs?version=1";`),
+    "store.mjs": `import fs from "node:fs";
+      fs.rmSync(new URL("data", import.meta.url), { recursive: true, force: true });
+      export const read = () => fs.readFileSync(new URL("data/keep", import.meta.url));`,
     "data/keep": "",
   });
   const args = "test -w echo --node-count 1 --time-limit 1 --seed 1 --module server.mjs".split(" ");
-  const { code, out, err } = await glomers(folder, ...args);
-  expect(code, out + err).toBe(exitCode.valid);
+  await glomers(folder, ...args);
+  const log = readStoredText(join(folder, "store/latest/node-logs/n0.log"));
+  expect(log).toContain(`open '${join(folder, "data/keep")}'`);
+  expect(log).toMatch(/store\.mjs\S*:3/);
   expect(readdirSync(join(folder, "data"))).toEqual(["keep"]);
 });
 

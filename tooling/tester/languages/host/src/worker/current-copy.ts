@@ -4,11 +4,16 @@
  *
  * The main thread enters the copy (`scratch-directory.ts`), and names it in each request to a worker.
  */
-import { existsSync } from "node:fs";
+import { realpathSync } from "node:fs";
+import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
+import { ifAccessible } from "@gossip-glomers/trace/file-system";
 
 /** Empty while no copy is in use. */
 let root = "";
+
+/** Matches the root of any copy, in a path or a URL. A package may remember the copy in which it loaded. */
+let anyRoot: RegExp | null = null;
 
 /** Returns the prefix that turns one of the user's absolute paths into the path of its copy. */
 export function getCopyRoot(): string {
@@ -17,28 +22,23 @@ export function getCopyRoot(): string {
 
 export function setCopyRoot(path: string): void {
   root = path;
+  // All copies have the same parent folder. See `copy-roots.ts`.
+  const parent = dirname(path);
+  const spellings = [parent, pathToFileURL(parent).pathname].map((text) => RegExp.escape(text));
+  anyRoot = path === "" ? null : new RegExp(`(?:${spellings.join("|")})/[\\w-]+/`, "g");
 }
 
-/** Returns the path of a file in the copy, or the given path if the copy lacks that file. */
+/** Returns the path of a file's copy. Returns the given path if the copy lacks the file, or only links to it. */
 export function findInCopy(file: string): string {
-  return existsSync(root + file) ? root + file : file;
-}
-
-/** Turns the paths of copied files in a text back into the user's paths. */
-export function restorePaths(text: string): string {
-  return root === "" ? text : text.replaceAll(`${root}/`, "/");
+  return ifAccessible(() => realpathSync(root + file)) ?? file;
 }
 
 /** Turns the URL of one of the user's files into the URL of its copy. */
 export function toCopyUrl(url: string): string {
-  return url.replace(/^file:\/\/\//, getRootUrl);
+  return url.replace(/^file:\/\/\//, () => pathToFileURL(`${root}/`).href);
 }
 
-/** The inverse of `toCopyUrl`. */
-export function restoreUrl(url: string): string {
-  return url.replace(getRootUrl(), "file:///");
-}
-
-function getRootUrl(): string {
-  return pathToFileURL(`${root}/`).href;
+/** Turns the paths and URLs of copied files in a text back into the user's. */
+export function restorePaths(text: string): string {
+  return anyRoot === null ? text : text.replace(anyRoot, "/");
 }

@@ -120,6 +120,8 @@ export interface LoaderHost {
    * run time.
    */
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
+  /** Called with a module's `path` when its evaluation begins, before that of its imports. */
+  readonly onModule?: ((path: string) => void) | undefined;
   /** Called right after a stateless module has run, before other code can change its exports. */
   readonly onStatelessModule?: (exports: object, classes: unknown) => void;
 }
@@ -193,6 +195,7 @@ export class ModuleLoader {
   #evaluate(script: ModuleScript): Promise<unknown> | undefined {
     if (this.#instances.has(script)) return this.#pending.get(script);
     const { module } = script;
+    this.#host.onModule?.(module.path);
     const instance: Instance = {
       exports: new this.#host.realm.global.Object(),
       filename: this.#toFilename(module),

@@ -6,14 +6,13 @@
  * packages, and `inspect-module.ts` decides when that is safe. A server that cannot be evaluated twice in one
  * realm is rejected with `NeedsIsolation`.
  */
-import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import type { Script } from "node:vm";
 import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { NeedsIsolation } from "@gossip-glomers/host/load-errors";
 import type { LoadedProgram, Nodes } from "@gossip-glomers/host/loaded-program";
-import { findInCopy, getCopyRoot, restorePaths } from "@gossip-glomers/host/worker/current-copy";
+import { getCopyRoot, restorePaths } from "@gossip-glomers/host/worker/current-copy";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   type NodeGuard,
@@ -22,17 +21,16 @@ import {
   simulatedGlobals,
 } from "@gossip-glomers/simulator";
 import { nodeGuard } from "@gossip-glomers/simulator/node";
-import { readIfPresent } from "@gossip-glomers/trace/file-system";
 import { createHooks, HOOKS_GLOBAL } from "../record/hooks.ts";
 import { recordInput } from "../record/record-input.ts";
 import { ScriptRecorder } from "../record/script-recorder.ts";
 import { compileModule, ModuleLoader, type Packages } from "../run/module-loader.ts";
 import { SourceLocator } from "../run/source-locator.ts";
-import { collectComputedImports } from "./computed-imports.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
 import { noteNodeStart, removeDataDirectories, selectDataDirectory } from "./data-directories.ts";
 import { createErrorLocator } from "./error-locator.ts";
 import { createLoadError } from "./load-error.ts";
+import { LoadedFiles } from "./loaded-files.ts";
 import { mapStacks } from "./map-stacks.ts";
 import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
 import { findOwnLibrary } from "./own-library.ts";
@@ -43,7 +41,7 @@ import { createSenderLocator } from "./sender-locator.ts";
 
 const MAX_PRINTED_FRAMES = 10;
 
-/** Ends the rebuilds of a server that generates a new file whenever it loads. Node.js then loads that file. */
+/** A server that imports a new file whenever it loads would be rebuilt forever. Node.js loads its later files. */
 const MAX_REBUILDS = 100;
 
 /** Is called whenever a node is about to run. */
@@ -162,7 +160,7 @@ function withoutFiles(environment: CreateEnvironment): Nodes {
  * instances of the user's modules.
  */
 async function evaluateWhole(built: ServerProgram): Promise<EvaluatedProgram> {
-  const computedFiles = new Set<string>();
+  const files = new LoadedFiles(built);
   let program = built;
   let hasLoaded = false;
   for (let rebuildCount = 0; ; rebuildCount += 1) {
@@ -170,16 +168,10 @@ async function evaluateWhole(built: ServerProgram): Promise<EvaluatedProgram> {
     const packages = await importPackages(program.packageImports).catch((error: unknown) => {
       throw describeImportError(program, error);
     });
-    const knownFiles = new Set(computedFiles);
-    const evaluate = compileModules(program, collectComputedImports(packages, computedFiles));
+    const evaluate = compileModules(program, files.watch(packages), (file) => files.noteModule(file));
     const [result] = await Promise.allSettled([evaluateOutsideRun(evaluate)]);
     hasLoaded ||= result.status === "fulfilled";
-
-    // Skip temporary files, which the server deleted after it imported them.
-    const files = [...computedFiles].filter((file) => existsSync(file));
-    const hasNewFile = files.some((file) => !knownFiles.has(file));
-    const isOutdated = hasNewFile || (program === built && hasRewrittenModule(built));
-    if (isOutdated && rebuildCount < MAX_REBUILDS) {
+    if (files.takeOutdatedFiles().length > 0 && rebuildCount < MAX_REBUILDS) {
       const { rebuildServer } = await import("./rebuild-server.ts");
       program = await rebuildServer(program, files);
       continue;
@@ -189,11 +181,6 @@ async function evaluateWhole(built: ServerProgram): Promise<EvaluatedProgram> {
   }
 }
 
-/** Whether the server has changed one of its modules in the copy. The first build read the originals. */
-function hasRewrittenModule({ modules, hasRealFiles }: ServerProgram): boolean {
-  return hasRealFiles && modules.some(({ path }) => readIfPresent(findInCopy(path)) !== readIfPresent(path));
-}
-
 async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typeof Node | undefined> {
   const file = entry === undefined ? null : findOwnLibrary(entry.path, "");
   if (file === null) return undefined;
@@ -201,7 +188,12 @@ async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typ
   return library.Node;
 }
 
-function compileModules({ modules, hasRealFiles }: ServerProgram, packages: Packages): Evaluate {
+/** @param onModule - see `LoaderHost` */
+function compileModules(
+  { modules, hasRealFiles }: ServerProgram,
+  packages: Packages,
+  onModule?: (file: string) => void,
+): Evaluate {
   const scripts = modules.map((module) => compileModule(module, [...SCOPED_GLOBALS, HOOKS_GLOBAL]));
   // Share one factory function per module across all nodes, so that V8 optimizes the code only once.
   const factories = new Map(scripts.map(({ script }) => [script, script.runInThisContext()]));
@@ -211,7 +203,7 @@ function compileModules({ modules, hasRealFiles }: ServerProgram, packages: Pack
     const realm = { global: globalThis, run: (script: Script) => factories.get(script)(variables) };
     // With real modules, a path that is built from `import.meta` must lead to the copy of the user's folder.
     const directory = hasRealFiles ? `${getCopyRoot()}/` : "/";
-    const host = { realm, getBuiltin: scope.getBuiltin, packages, directory };
+    const host = { realm, getBuiltin: scope.getBuiltin, packages, directory, onModule };
     const loader: ModuleLoader = new ModuleLoader(scripts, host);
     return loader.importEntryPoint();
   };

@@ -17,8 +17,8 @@ import { describeMissingExport, type PackageImport } from "./program.ts";
 export async function importPackages(imports: readonly PackageImport[]): Promise<Packages> {
   const imported = new Map<string, object>();
   for (const { importer, specifier, url: original, names } of imports) {
-    // A relative import, such as `./a.js?v=1`, names one of the user's files, so load its copy.
-    const url = specifier.startsWith(".") ? toCopyUrl(original) : original;
+    // The build also leaves out a file of the user's if its import has a query, as in `./a.js?v=1`. Load its copy.
+    const url = original.includes("?") ? toCopyUrl(original) : original;
     const namespace = names === null ? await import(url).catch(() => null) : await import(url);
     if (namespace === null) continue;
     const missing = names?.find((name) => !(name in namespace));

@@ -1,31 +1,26 @@
 /**
- * Builds a server again after it has been evaluated. The build reads the copy of the user's folder, because the
- * server may have written code or JSON there as it loaded.
+ * Builds a server again after it has been evaluated. The build reads some files from the copy of the user's
+ * folder, because the server may have written code or JSON there as it loaded.
  *
- * Each run has another copy, so the result contains the original paths, as the first build does.
+ * Runs take place in other copies, so we convert the result back to the original paths.
  */
 import { resolve } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { toUserPath } from "@gossip-glomers/host/files/read-sources";
-import { findInCopy, restorePaths, restoreUrl } from "@gossip-glomers/host/worker/current-copy";
+import { restorePaths } from "@gossip-glomers/host/worker/current-copy";
 import { createDebugInfo } from "../build/debug-info.ts";
 import type { CompiledModule } from "../run/program.ts";
 import { buildServerProgram } from "./build-server.ts";
+import type { LoadedFiles } from "./loaded-files.ts";
 import type { PackageImport, ServerProgram } from "./program.ts";
 
-/**
- * @param computedFiles - the files that the server has imported by computed paths
- * @throws {InvalidValue} if a file has a syntax error or an unresolved import
- */
-export async function rebuildServer(
-  program: ServerProgram,
-  computedFiles: readonly string[],
-): Promise<ServerProgram> {
+/** @throws {InvalidValue} if a file has a syntax error or an unresolved import */
+export async function rebuildServer(program: ServerProgram, files: LoadedFiles): Promise<ServerProgram> {
   const { args, root } = program;
   const { directory } = root;
   const entry = program.modules[0]?.path ?? "";
-  // The resolver follows links, so it returns some files in the copy and others by their original paths.
-  const relocate = (file: string): string => findInCopy(restorePaths(file));
+  const computedFiles = files.listComputedFiles();
+  const relocate = (file: string): string => files.locate(file);
   const rebuilt = await buildServerProgram(entry, args, { directory, computedFiles, relocate }).catch(
     (error: unknown) => {
       throw error instanceof InvalidValue ? new InvalidValue(restorePaths(error.message)) : error;
@@ -54,5 +49,5 @@ function restoreModule(module: CompiledModule, directory: string): CompiledModul
 }
 
 function restoreImport({ importer, url, ...rest }: PackageImport): PackageImport {
-  return { ...rest, importer: restorePaths(importer), url: restoreUrl(url) };
+  return { ...rest, importer: restorePaths(importer), url: restorePaths(url) };
 }
