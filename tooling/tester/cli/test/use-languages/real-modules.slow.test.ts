@@ -217,6 +217,24 @@ test.each([
   expect(code, out + err).toBe(exitCode.valid);
 });
 
+test("a plugin belongs to the user's package, even if that has our name", { tags: "nightly" }, async () => {
+  const preamble = `${USES_VM}
+    import { state } from "./state.mjs";
+    const plugin = await import(import.meta.dirname + "/plugin.mjs");`;
+  const folder = createLibraryProject({
+    "package.json": '{ "name": "glomers", "type": "module" }',
+    "dist/server.mjs": writeEchoServer(
+      'if (plugin.state !== state) return { echo: "another instance" };',
+      preamble,
+    ),
+    "dist/plugin.mjs": 'export { state } from "./state.mjs";',
+    "dist/state.mjs": "export const state = {};",
+  });
+  const args = "test -w echo --node-count 1 --time-limit 1 --seed 1 --module dist/server.mjs".split(" ");
+  const { code, out, err } = await glomers(folder, ...args);
+  expect(code, out + err).toBe(exitCode.valid);
+});
+
 test("a module that a handler imports by a computed path works in the same copy", async () => {
   const statements = `fs.writeFileSync(new URL("data/value", import.meta.url), "copy");
     const { readValue } = await import("./plugin.mjs?" + request.echo);
@@ -280,6 +298,18 @@ describe("a module that writes files as it loads", () => {
       if (settings === "old") await import(locate("lib/index.mjs"));`,
     ],
     ...includeIfNightly(
+      [
+        "keeps the JSON that a computed import loaded before it rewrote the file",
+        `const settings = (await import(locate("reader.mjs"))).default;
+        write("settings.json", "");
+        if (settings === "old") state.value = "new";`,
+      ],
+      [
+        "keeps the JSON that a computed require loaded before it rewrote the file",
+        `const settings = createRequire(import.meta.url)(locate("settings.json"));
+        write("settings.json", "");
+        if (settings === "old") state.value = "new";`,
+      ],
       [
         "keeps the JSON that it required before it deleted the file",
         `const require = createRequire(import.meta.url);

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -5,12 +6,25 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/trace";
 import { isFolder, listAncestors } from "@gossip-glomers/trace/file-system";
 
+type ReadFile = (path: string) => Buffer;
+
+const fileReader = new AsyncLocalStorage<ReadFile>();
+
+/** Makes `readProgramFile` and `readSource` get each file's content from `read` while `work` runs. */
+export function withFileReader<Result>(read: ReadFile, work: () => Result): Result {
+  return fileReader.run(read, work);
+}
+
+function readContent(path: string): Buffer {
+  return fileReader.getStore()?.(path) ?? readFileSync(path);
+}
+
 /**
  * Reads a program's source file or manifest as Node does: as UTF-8, without its byte order mark. Invalid bytes
  * are replaced, because Node runs such a file too.
  */
 export function readProgramFile(path: string): string {
-  return new TextDecoder().decode(readFileSync(path));
+  return new TextDecoder().decode(readContent(path));
 }
 
 /** Returns the nearest folder above `file` that has a file of this name. */
@@ -24,7 +38,7 @@ export function toUserPath(path: string, directory: string): string {
 }
 
 export function readSource(path: string, directory: string): SourceFile {
-  return { file: toUserPath(path, directory), text: readFileSync(path, "utf8") };
+  return { file: toUserPath(path, directory), text: readContent(path).toString() };
 }
 
 /**

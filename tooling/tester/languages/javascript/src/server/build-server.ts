@@ -16,7 +16,7 @@ import { type BuildSettings, buildModules } from "../build/build-modules.ts";
 import { locateImport } from "../build/compile-errors.ts";
 import { listLocalExports } from "../build/hoist-exports.ts";
 import { ImportType } from "../build/lex-module.ts";
-import { ModuleGraph } from "../build/module-graph.ts";
+import { ModuleGraph, type Resolve } from "../build/module-graph.ts";
 import { findProgramFolder, isInSiblingPackage, readManifest } from "../build/program-folder.ts";
 import { resolveUrl } from "../build/resolve.ts";
 import type { SourceFile } from "../build/source-file.ts";
@@ -39,8 +39,8 @@ const LIBRARY_PACKAGES: ReadonlySet<unknown> = new Set([
 interface ServerSettings extends BuildSettings {
   /** Files that the server loads through a path computed at run time. */
   readonly computedFiles?: readonly string[];
-  /** Returns the path from which to read a file. */
-  readonly relocate?: (file: string) => string;
+  /** Finds a file that the server has generated. */
+  readonly resolveMissing?: Resolve;
 }
 
 /** @throws {InvalidValue} with the reason and a remedy, if a file has a syntax error or an unresolved import */
@@ -49,10 +49,10 @@ export async function buildServerProgram(
   args: readonly string[],
   settings: ServerSettings,
 ): Promise<ServerProgram> {
-  const { directory, computedFiles = [], relocate = (file) => file } = settings;
-  const entry = relocate(realpathSync(path));
+  const { directory, computedFiles = [], resolveMissing } = settings;
+  const entry = realpathSync(path);
   const folder = findProgramFolder(entry);
-  const graph = new ModuleGraph(entry, { isExternal: (file) => isPackageFile(file, folder), relocate });
+  const graph = new ModuleGraph(entry, { isExternal: (file) => isPackageFile(file, folder), resolveMissing });
   for (const file of computedFiles) graph.add(file);
   const isBuild = (file: string): boolean => graph.sources.get(file)?.texts !== undefined;
   const isOwn = (file: string): boolean =>

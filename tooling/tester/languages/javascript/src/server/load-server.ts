@@ -41,7 +41,10 @@ import { createSenderLocator } from "./sender-locator.ts";
 
 const MAX_PRINTED_FRAMES = 10;
 
-/** A server that imports a new file whenever it loads would be rebuilt forever. Node.js loads its later files. */
+/**
+ * A server that imports a new file whenever it loads would be rebuilt forever. After this many rebuilds, Node.js
+ * loads any further files itself.
+ */
 const MAX_REBUILDS = 100;
 
 /** Is called whenever a node is about to run. */
@@ -60,18 +63,18 @@ interface EvaluatedProgram {
 }
 
 /**
- * Evaluates the module twice. The first evaluation checks its exports and parses its arguments. The second
- * checks that the module can be evaluated repeatedly.
+ * Evaluates the module until its build is complete, checks its exports and parses its arguments. Then evaluates
+ * it once more, to check that it can be evaluated repeatedly.
  *
  * @param dataDirectory - the `GLOMERS_DATA_DIR` that packages see as they load. It must outlive the runs.
  * @throws {InvalidValue} if the module throws, exports no server or rejects its arguments
- * @throws {NeedsIsolation} if only the second evaluation throws
+ * @throws {NeedsIsolation} if only a repeated evaluation throws
  */
 export async function loadServer(built: ServerProgram, dataDirectory?: string): Promise<LoadedProgram> {
   Object.assign(process.env, built.env);
   const selectDirectory = chooseDirectorySelector(built);
   if (dataDirectory !== undefined) process.env.GLOMERS_DATA_DIR = dataDirectory;
-  const { program, packages, exports } = await evaluateWhole(built);
+  const { program, packages, exports } = await evaluateAndRebuild(built);
   const evaluate = compileModules(program, packages);
   const getServer = await configureServer(exports, program.args, program.env).catch((error: unknown) => {
     throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
@@ -159,26 +162,41 @@ function withoutFiles(environment: CreateEnvironment): Nodes {
  * that it imports by computed paths. Otherwise Node.js would load those files itself, and they would import separate
  * instances of the user's modules.
  */
-async function evaluateWhole(built: ServerProgram): Promise<EvaluatedProgram> {
-  const files = new LoadedFiles(built);
+async function evaluateAndRebuild(built: ServerProgram): Promise<EvaluatedProgram> {
+  const files = new LoadedFiles();
   let program = built;
-  let hasLoaded = false;
+  let hasSucceeded = false;
   for (let rebuildCount = 0; ; rebuildCount += 1) {
     mapStacks(program);
     const packages = await importPackages(program.packageImports).catch((error: unknown) => {
       throw describeImportError(program, error);
     });
-    const evaluate = compileModules(program, files.watch(packages), (file) => files.noteModule(file));
-    const [result] = await Promise.allSettled([evaluateOutsideRun(evaluate)]);
-    hasLoaded ||= result.status === "fulfilled";
-    if (files.takeOutdatedFiles().length > 0 && rebuildCount < MAX_REBUILDS) {
+    const knownFiles = new Set(files.listComputedFiles());
+    const [result] = await Promise.allSettled([evaluateAndRecord(program, packages, files)]);
+    hasSucceeded ||= result.status === "fulfilled";
+    const lacksFile = files.listComputedFiles().some((file) => !knownFiles.has(file));
+    const isStale = program === built && built.hasRealFiles && files.hasRewrittenModule(built);
+    if ((lacksFile || isStale) && rebuildCount < MAX_REBUILDS) {
       const { rebuildServer } = await import("./rebuild-server.ts");
       program = await rebuildServer(program, files);
       continue;
     }
     if (result.status === "fulfilled") return { program, packages, exports: result.value.exports };
-    throw hasLoaded ? describeRepeatError(result.reason) : describeImportError(program, result.reason);
+    throw hasSucceeded ? describeRepeatError(result.reason) : describeImportError(program, result.reason);
   }
+}
+
+function evaluateAndRecord(
+  program: ServerProgram,
+  packages: Packages,
+  files: LoadedFiles,
+): Promise<{ readonly exports: unknown }> {
+  // Without real modules, a server can neither compute an import nor write a file.
+  if (!program.hasRealFiles) return evaluateOutsideRun(compileModules(program, packages));
+  const evaluate = compileModules(program, files.recordRequests(packages), (file) =>
+    files.recordModule(file),
+  );
+  return files.recordNativeLoads(() => evaluateOutsideRun(evaluate));
 }
 
 async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typeof Node | undefined> {
@@ -188,7 +206,7 @@ async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typ
   return library.Node;
 }
 
-/** @param onModule - see `LoaderHost` */
+/** @param onModule - is called with each module's path just before the module is evaluated */
 function compileModules(
   { modules, hasRealFiles }: ServerProgram,
   packages: Packages,

@@ -1,37 +1,26 @@
 /**
- * Records the files that a server loads, to find out whether its build contains the right code. The build cannot
- * detect a computed import, such as `import(join(folder, name))`. It also reads the user's original files, but a server
- * with real modules may write code or JSON in its copy of them, and then import that.
+ * Records the files that a server loads, so that it can be rebuilt with exactly that code.
+ *
+ * The first build can be wrong in two ways. It cannot detect a computed import, such as `import(join(folder, name))`.
+ * It also reads the user's original files, but a server with real modules runs in a copy of the user's folder, where
+ * it may write code or JSON and then import it.
  */
-import { existsSync, statSync } from "node:fs";
-import { createRequire } from "node:module";
+import { existsSync, readFileSync } from "node:fs";
+import { createRequire, registerHooks } from "node:module";
 import { fileURLToPath } from "node:url";
 import { findInCopy, restorePaths } from "@gossip-glomers/host/worker/current-copy";
-import { readIfPresent } from "@gossip-glomers/trace/file-system";
+import { ifAccessible } from "@gossip-glomers/trace/file-system";
 import type { Packages } from "../run/module-loader.ts";
 import type { ServerProgram } from "./program.ts";
 
 export class LoadedFiles {
-  /** The modules of the first build that the server can rewrite. */
-  readonly #builtFiles: ReadonlySet<string>;
   /** The files that the server has requested by computed paths, as Node.js resolved them. */
   readonly #computedFiles = new Set<string>();
-  /** The built files that were unchanged when the server loaded them. A later write does not affect their modules. */
-  readonly #unchangedFiles = new Set<string>();
-  /** The results of earlier calls to `takeOutdatedFiles`. */
-  readonly #takenFiles = new Set<string>();
-
-  constructor({ modules, hasRealFiles }: ServerProgram) {
-    this.#builtFiles = new Set(hasRealFiles ? modules.map(({ path }) => path) : []);
-  }
-
-  /** Call this just before a compiled module is evaluated. */
-  noteModule(file: string): void {
-    if (this.#builtFiles.has(file) && !isRewritten(file)) this.#unchangedFiles.add(file);
-  }
+  /** Each file's content when it was first loaded, by its original path. A later write does not change a module. */
+  readonly #contents = new Map<string, Buffer | undefined>();
 
   /** Wraps `packages` to record every file that is requested by path. */
-  watch(packages: Packages): Packages {
+  recordRequests(packages: Packages): Packages {
     return {
       ...packages,
       importDynamically: (importer, specifier) => {
@@ -49,30 +38,39 @@ export class LoadedFiles {
     };
   }
 
-  /** Returns the files that the latest build lacks, or contains in an old version. Returns each file only once. */
-  takeOutdatedFiles(): readonly string[] {
-    const rewrittenFiles = [...this.#builtFiles.difference(this.#unchangedFiles)].filter(isRewritten);
-    const files = [...rewrittenFiles, ...this.listComputedFiles()].filter(
-      (file) => !this.#takenFiles.has(file),
-    );
-    for (const file of files) this.#takenFiles.add(file);
-    return files;
+  /** Records the content of each file that Node.js itself loads during `work`, such as a plugin and its imports. */
+  async recordNativeLoads<Result>(work: () => Promise<Result>): Promise<Result> {
+    const hooks = registerHooks({
+      load: (url, context, loadNext) => {
+        if (url.startsWith("file:")) this.#saveContent(fileURLToPath(url));
+        return loadNext(url, context);
+      },
+    });
+    try {
+      return await work();
+    } finally {
+      hooks.deregister();
+    }
   }
 
-  /** Omits temporary files, which the server deleted after it imported them. */
+  /** Call this with a compiled module's original path, just before the module is evaluated. */
+  recordModule(file: string): void {
+    this.#saveContent(findInCopy(file));
+  }
+
+  /** Returns original paths. Omits temporary files, which the server deleted after it imported them. */
   listComputedFiles(): readonly string[] {
-    return [...this.#computedFiles].filter((file) => existsSync(file));
+    return [...this.#computedFiles].filter((file) => existsSync(file)).map(restorePaths);
   }
 
-  /**
-   * Returns the path from which a build should read a file, given either of the file's two paths. That is usually
-   * the copy. A server that knows the real path can write to the original too, so we take the later version.
-   */
-  locate(file: string): string {
-    const original = restorePaths(file);
-    if (this.#unchangedFiles.has(original)) return original;
-    const copy = findInCopy(original);
-    return readChangeTime(original) > readChangeTime(copy) ? original : copy;
+  /** Returns a file's content as the server loaded it, or as it is now if the server has not loaded it. */
+  read(file: string): Buffer {
+    return this.#contents.get(file) ?? readFileSync(findInCopy(file));
+  }
+
+  /** Whether a module that was built from the original files has other content in the copy. */
+  hasRewrittenModule({ modules }: ServerProgram): boolean {
+    return modules.some(({ path }) => ifAccessible(() => !this.read(path).equals(readFileSync(path))));
   }
 
   #noteRequest(importer: string | URL, specifier: string): void {
@@ -84,12 +82,8 @@ export class LoadedFiles {
       // The import itself reports a missing file.
     }
   }
-}
 
-function isRewritten(file: string): boolean {
-  return readIfPresent(findInCopy(file)) !== readIfPresent(file);
-}
-
-function readChangeTime(file: string): number {
-  return statSync(file, { throwIfNoEntry: false })?.ctimeMs ?? 0;
+  #saveContent(path: string): void {
+    this.#contents.getOrInsertComputed(restorePaths(path), () => ifAccessible(() => readFileSync(path)));
+  }
 }

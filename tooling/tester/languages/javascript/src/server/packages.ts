@@ -1,7 +1,7 @@
 /**
  * Uses Node.js to load the modules that are missing from a server's build: packages, and imports with
  * computed specifiers. With real modules, an importer is in the copy of the user's folder, so Node.js loads the
- * user's other files from there too. The build knows only the original paths.
+ * user's other files from there too. The build contains original paths, so lookups convert the importer.
  */
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
@@ -17,7 +17,7 @@ import { describeMissingExport, type PackageImport } from "./program.ts";
 export async function importPackages(imports: readonly PackageImport[]): Promise<Packages> {
   const imported = new Map<string, object>();
   for (const { importer, specifier, url: original, names } of imports) {
-    // The build also leaves out a file of the user's if its import has a query, as in `./a.js?v=1`. Load its copy.
+    // An import with a query, such as `./a.js?v=1`, is not compiled, so Node.js loads it from the copy.
     const url = original.includes("?") ? toCopyUrl(original) : original;
     const namespace = names === null ? await import(url).catch(() => null) : await import(url);
     if (namespace === null) continue;

@@ -1,53 +1,30 @@
 /**
- * Builds a server again after it has been evaluated. The build reads some files from the copy of the user's
- * folder, because the server may have written code or JSON there as it loaded.
- *
- * Runs take place in other copies, so we convert the result back to the original paths.
+ * Builds a server again after it has been evaluated, from the files as it loaded them. The build uses the original
+ * paths, even for a file that exists only in the copy of the user's folder, because runs take place in other copies.
  */
-import { resolve } from "node:path";
-import { InvalidValue } from "@gossip-glomers/engine/data";
-import { toUserPath } from "@gossip-glomers/host/files/read-sources";
-import { restorePaths } from "@gossip-glomers/host/worker/current-copy";
-import { createDebugInfo } from "../build/debug-info.ts";
-import type { CompiledModule } from "../run/program.ts";
+import { withFileReader } from "@gossip-glomers/host/files/read-sources";
+import { findInCopy, restorePaths } from "@gossip-glomers/host/worker/current-copy";
+import type { Resolve } from "../build/module-graph.ts";
+import { resolveSpecifier } from "../build/resolve.ts";
 import { buildServerProgram } from "./build-server.ts";
 import type { LoadedFiles } from "./loaded-files.ts";
-import type { PackageImport, ServerProgram } from "./program.ts";
+import type { ServerProgram } from "./program.ts";
 
 /** @throws {InvalidValue} if a file has a syntax error or an unresolved import */
 export async function rebuildServer(program: ServerProgram, files: LoadedFiles): Promise<ServerProgram> {
-  const { args, root } = program;
-  const { directory } = root;
   const entry = program.modules[0]?.path ?? "";
-  const computedFiles = files.listComputedFiles();
-  const relocate = (file: string): string => files.locate(file);
-  const rebuilt = await buildServerProgram(entry, args, { directory, computedFiles, relocate }).catch(
-    (error: unknown) => {
-      throw error instanceof InvalidValue ? new InvalidValue(restorePaths(error.message)) : error;
-    },
-  );
-  return {
-    ...program,
-    modules: rebuilt.modules.map((module) => restoreModule(module, directory)),
-    packageImports: rebuilt.packageImports.map(restoreImport),
-    root: { ...root, otherFiles: rebuilt.root.otherFiles?.map(restorePaths) ?? [] },
+  const resolveInCopy: Resolve = async (importer, specifier, condition) => {
+    const file = await resolveSpecifier(findInCopy(importer), specifier, condition, findInCopy(entry));
+    return file === null ? null : restorePaths(file);
   };
-}
-
-function restoreModule(module: CompiledModule, directory: string): CompiledModule {
-  const path = restorePaths(module.path);
-  const origins = module.origins?.map(
-    (origin) => origin && { ...origin, file: restorePaths(resolve(directory, origin.file)) },
-  );
-  return {
-    ...module,
-    path,
-    userPath: toUserPath(path, directory),
-    origins: origins?.map((origin) => origin && { ...origin, file: toUserPath(origin.file, directory) }),
-    debugInfo: module.debugInfo && createDebugInfo(path, origins),
+  const settings = {
+    directory: program.root.directory,
+    computedFiles: files.listComputedFiles(),
+    resolveMissing: resolveInCopy,
   };
-}
-
-function restoreImport({ importer, url, ...rest }: PackageImport): PackageImport {
-  return { ...rest, importer: restorePaths(importer), url: restorePaths(url) };
+  const { modules, packageImports, root } = await withFileReader(
+    (file) => files.read(file),
+    () => buildServerProgram(entry, program.args, settings),
+  );
+  return { ...program, modules, packageImports, root };
 }
