@@ -264,6 +264,7 @@ describe("a module that writes files as it loads", () => {
     const write = (name, text) => fs.writeFileSync(locate(name), text);`;
   const SET_STATE = JSON.stringify('import { state } from "./state.mjs"; state.value = "new";');
   const FILES = {
+    "package.json": '{ "type": "module" }',
     "state.mjs": "export const state = {};",
     "settings.json": '"old"',
     "reader.mjs": 'export { default } from "./settings.json" with { type: "json" };',
@@ -316,6 +317,13 @@ describe("a module that writes files as it loads", () => {
         const settings = require("./settings.json");
         fs.rmSync(locate("settings.json"), { force: true });
         if (settings === "old") await import(locate("lib/index.mjs"));`,
+      ],
+      [
+        "gets the module type from a generated package.json",
+        `fs.mkdirSync(locate("out"), { recursive: true });
+        write("out/package.json", '{ "type": "commonjs" }');
+        write("out/value.js", 'module.exports = "new";');
+        state.value = (await import(locate("out/value.js"))).default;`,
       ],
       [
         "gets rewritten JSON through require",
@@ -372,6 +380,18 @@ describe("a module that writes files as it loads", () => {
     const folder = createWritingProject(statements, "fail();");
     await glomers(folder, ...TEST);
     expect(readStoredText(join(folder, "store/latest/node-logs/n0.log"))).toMatch(/ \(?generated\.ts:3/);
+  });
+
+  test("logs the source line that a generated source map names", { tags: "nightly" }, async () => {
+    const code = 'export function fail() { throw new Error("planted"); }';
+    const map = JSON.stringify({ version: 3, sources: ["source.ts"], names: [], mappings: "AAEA" });
+    const statements = `write("source.ts", ${JSON.stringify(`\n\n${code}`)});
+      write("out.mjs.map", ${JSON.stringify(map)});
+      write("out.mjs", ${JSON.stringify(`${code}\n//#`)} + " sourceMappingURL=out.mjs.map");
+      const { fail } = await import(locate("out.mjs"));`;
+    const folder = createWritingProject(statements, "fail();");
+    await glomers(folder, ...TEST);
+    expect(readStoredText(join(folder, "store/latest/node-logs/n0.log"))).toMatch(/ \(?source\.ts:3/);
   });
 
   test("gets the original path of a syntax error in generated code", { tags: "nightly" }, async () => {

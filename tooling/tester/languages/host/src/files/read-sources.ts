@@ -4,19 +4,23 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/trace";
-import { isFolder, listAncestors } from "@gossip-glomers/trace/file-system";
+import { ifAccessible, isFolder, listAncestors } from "@gossip-glomers/trace/file-system";
 
 type ReadFile = (path: string) => Buffer;
 
 const fileReader = new AsyncLocalStorage<ReadFile>();
 
-/** Makes `readProgramFile` and `readSource` get each file's content from `read` while `work` runs. */
+/** Makes `readProgramFile`, `readSource` and `findFolderWith` get their files from `read` while `work` runs. */
 export function withFileReader<Result>(read: ReadFile, work: () => Result): Result {
   return fileReader.run(read, work);
 }
 
 function readContent(path: string): Buffer {
   return fileReader.getStore()?.(path) ?? readFileSync(path);
+}
+
+function isPresent(path: string): boolean {
+  return existsSync(path) || ifAccessible(() => fileReader.getStore()?.(path)) !== undefined;
 }
 
 /**
@@ -29,7 +33,7 @@ export function readProgramFile(path: string): string {
 
 /** Returns the nearest folder above `file` that has a file of this name. */
 export function findFolderWith(name: string, file: string): string | null {
-  return listAncestors(dirname(file)).find((folder) => existsSync(join(folder, name))) ?? null;
+  return listAncestors(dirname(file)).find((folder) => isPresent(join(folder, name))) ?? null;
 }
 
 /** Returns the path that reports show, relative to the user's directory. */

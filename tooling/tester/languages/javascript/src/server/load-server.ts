@@ -175,6 +175,7 @@ async function evaluateAndRebuild(built: ServerProgram): Promise<EvaluatedProgra
     const [result] = await Promise.allSettled([evaluateAndRecord(program, packages, files)]);
     hasSucceeded ||= result.status === "fulfilled";
     const lacksFile = files.listComputedFiles().some((file) => !knownFiles.has(file));
+    // Only the first build reads the original files.
     const isStale = program === built && built.hasRealFiles && files.hasRewrittenModule(built);
     if ((lacksFile || isStale) && rebuildCount < MAX_REBUILDS) {
       const { rebuildServer } = await import("./rebuild-server.ts");
@@ -191,7 +192,7 @@ function evaluateAndRecord(
   packages: Packages,
   files: LoadedFiles,
 ): Promise<{ readonly exports: unknown }> {
-  // Without real modules, a server can neither compute an import nor write a file.
+  // Without real modules, a server can neither compute an import nor write to the copy.
   if (!program.hasRealFiles) return evaluateOutsideRun(compileModules(program, packages));
   const evaluate = compileModules(program, files.recordRequests(packages), (file) =>
     files.recordModule(file),

@@ -68,7 +68,7 @@ export class LoadedFiles {
     return this.#contents.get(file) ?? readFileSync(findInCopy(file));
   }
 
-  /** Whether a module that was built from the original files has other content in the copy. */
+  /** Whether any module's content, as `read` returns it, differs from its original file. */
   hasRewrittenModule({ modules }: ServerProgram): boolean {
     return modules.some(({ path }) => ifAccessible(() => !this.read(path).equals(readFileSync(path))));
   }
