@@ -311,6 +311,22 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await follow.inputValue()).toBe("2");
   });
 
+  it("does not overwrite a newly opened link with the previous selection", async () => {
+    await open(await writeLostValuePage());
+    const follow = page.getByLabel("Follow");
+    await follow.fill("2");
+    // Wait for the next frame, by which the page has started its timer to update the URL.
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+    await page.evaluate(() => {
+      setTimeout(() => location.assign("#follow=3"));
+      // Block for longer than that timer's 300 ms, so that it fires right after the navigation.
+      const dueAt = performance.now() + 400;
+      while (performance.now() < dueAt);
+    });
+    await expect.poll(() => follow.inputValue()).toBe("3");
+    expect(page.url()).toMatch(/#follow=3$/);
+  });
+
   it("shows the execution of the handler whose message is clicked, with the source as text", async () => {
     const options = parseTestArguments([
       "-w",

@@ -4,7 +4,7 @@
  */
 
 import { NS_PER_SECOND } from "@gossip-glomers/trace";
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import type { Span } from "./timeline/span.ts";
 
 /** A field is null until the user selects something. */
@@ -46,12 +46,14 @@ const URL_UPDATE_DELAY_MS = 300;
 
 export function useUrlSelection(): readonly [Selection, SelectionHandler] {
   const [selection, setSelection] = useState(() => parseSelection(location.hash));
-  useEffect(() => {
-    const onHashChange = (): void => setSelection(parseSelection(location.hash));
-    addEventListener("hashchange", onHashChange);
-    return () => removeEventListener("hashchange", onHashChange);
+  // A navigation must cancel the pending URL update, which would overwrite it. So use `popstate` and layout effects:
+  // `hashchange` and plain effects run in later tasks, when the timer may already have fired.
+  useLayoutEffect(() => {
+    const onPopState = (): void => setSelection(parseSelection(location.hash));
+    addEventListener("popstate", onPopState);
+    return () => removeEventListener("popstate", onPopState);
   }, []);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const timer = setTimeout(() => {
       const fragment = printSelection(selection);
       if (fragment !== location.hash.slice(1)) history.replaceState(null, "", `#${fragment}`);
