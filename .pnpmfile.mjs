@@ -31,10 +31,5 @@ function recordNodeVersion() {
   writeFileSync(VERSION_FILE, process.version);
 }
 
-export const hooks = {
-  updateConfig(config) {
-    checkNodeVersion();
-    recordNodeVersion();
-    return config;
-  },
-};
+checkNodeVersion();
+recordNodeVersion();
