@@ -255,6 +255,93 @@ test("a module that a handler imports by a computed path works in the same copy"
   expect(readdirSync(join(folder, "data"))).toEqual(["keep"]);
 });
 
+describe("a plugin that a handler loads by a computed path", () => {
+  const PRELUDE = `${USES_VM}
+    import fs from "node:fs";
+    import { createRequire } from "node:module";
+    import { state } from "./state.mjs";
+    const require = createRequire(import.meta.url);
+    const locate = (name) => import.meta.dirname + "/" + name;`;
+
+  /** The server answers correctly only if `condition` holds. */
+  interface Row {
+    readonly title: string;
+    readonly condition: string;
+    readonly files: Record<string, string>;
+  }
+
+  test.each<Row>([
+    {
+      title: "shares the node's other modules",
+      condition: '(await import(locate("plugin.mjs"))).state === state',
+      files: { "plugin.mjs": 'export { state } from "./state.mjs";' },
+    },
+    {
+      title: "has separate variables on each node",
+      condition: '(require(locate("plugin.cjs")).owner ??= state) === state',
+      files: { "plugin.cjs": "" },
+    },
+    ...includeIfNightly<Row>(
+      {
+        title: "may use an enum and an alias",
+        condition: '(await import(locate("plugin.ts"))).state === state',
+        files: {
+          "plugin.ts": 'enum Kind { A } export { state } from "@/state.mjs";',
+          "tsconfig.json": '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
+        },
+      },
+      {
+        title: "gets a package's build for import, even through require",
+        condition: 'require(locate("plugin.mjs")).build === "import"',
+        files: {
+          "plugin.mjs": 'export { build } from "dual";',
+          "node_modules/dual/package.json": '{ "exports": { "import": "./a.mjs", "require": "./b.cjs" } }',
+          "node_modules/dual/a.mjs": 'export const build = "import"; export { build as "module.exports" };',
+          "node_modules/dual/b.cjs": 'exports.build = "require";',
+        },
+      },
+      {
+        title: "may import a package with a top-level await",
+        condition: '(await import(locate("plugin.mjs"))).value === 2',
+        files: {
+          "plugin.mjs": 'import { two } from "slow"; export const value = two;',
+          "node_modules/slow/package.json": '{ "exports": "./main.mjs" }',
+          "node_modules/slow/main.mjs": "export const two = await 2;",
+        },
+      },
+      {
+        title: "fails with Node's error code if it imports a missing package",
+        condition:
+          '(await import(locate("plugin.mjs")).catch(({ code }) => code)) === "ERR_MODULE_NOT_FOUND"',
+        files: { "plugin.mjs": 'import "not-installed";' },
+      },
+      {
+        title: "has one instance for each query",
+        condition: `(await import(locate("plugin.mjs?a"))) === (await import("./plugin.mjs?a"))
+          && (await import(locate("plugin.mjs?b"))).url.endsWith("/plugin.mjs?b")
+          && (await import(locate("plugin.mjs?b"))).state === state`,
+        files: { "plugin.mjs": 'export { state } from "./state.mjs"; export const { url } = import.meta;' },
+      },
+      {
+        title: "has the content that the node has just written",
+        condition: `(state.id ??= String(Math.random()),
+          fs.writeFileSync(locate("id.json"), JSON.stringify(state.id)),
+          require(locate("id.json")) === state.id)`,
+        files: {},
+      },
+    ),
+  ])("$title", async ({ condition, files }) => {
+    const folder = createLibraryProject({
+      ...files,
+      "state.mjs": "export const state = {};",
+      "server.mjs": writeEchoServer(`if (!(${condition})) return { echo: "wrong plugin" };`, PRELUDE),
+    });
+    const args = "sweep -w echo --node-counts 2 --seeds 2 --time-limit 1 --module server.mjs".split(" ");
+    const { code, out, err } = await glomers(folder, ...args);
+    expect(code, out + err).toBe(exitCode.valid);
+  });
+});
+
 describe("a module that writes files as it loads", () => {
   const PRELUDE = `${USES_VM}
     import fs from "node:fs";
@@ -332,6 +419,19 @@ describe("a module that writes files as it loads", () => {
       [
         "shares its modules with generated TypeScript",
         `write("generated.ts", "enum Kind { A }" + ${SET_STATE}); await import(locate("generated.ts"));`,
+      ],
+      [
+        "gets each version of a file that it imports with different queries",
+        `write("version.mjs", 'export default "n";');
+        const first = (await import(locate("version.mjs?1"))).default;
+        write("version.mjs", 'export default "ew";');
+        state.value = first + (await import(locate("version.mjs?2"))).default;`,
+      ],
+      [
+        "may generate a module in its data directory",
+        `const file = process.env.GLOMERS_DATA_DIR + "/generated.mjs";
+        fs.writeFileSync(file, 'export default "new";');
+        state.value = (await import(file)).default;`,
       ],
       [
         "may delete a file that it has imported",

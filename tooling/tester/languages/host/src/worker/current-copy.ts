@@ -36,11 +36,6 @@ export function findInCopy(file: string): string {
   return ifAccessible(() => realpathSync(root + file)) ?? file;
 }
 
-/** Turns the URL of one of the user's files into the URL of its copy. */
-export function toCopyUrl(url: string): string {
-  return url.replace(/^file:\/\/\//, () => pathToFileURL(`${root}/`).href);
-}
-
 /** Turns the paths and URLs of copied files in a text back into the user's. */
 export function restorePaths(text: string): string {
   return rootPattern === null ? text : text.replace(rootPattern, "/");

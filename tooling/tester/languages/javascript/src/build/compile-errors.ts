@@ -34,7 +34,7 @@ export async function locateErrors<Result>(
  * @param cause - the error of the step that has failed
  * @param entry - the program's main file
  */
-async function createSyntaxError(path: string, cause: unknown, entry = path): Promise<CompileError> {
+export async function createSyntaxError(path: string, cause: unknown, entry = path): Promise<CompileError> {
   const text = readProgramFile(path).replace(/^#!.*/, "");
   let script: Compiled = { code: text };
   if (isTypeScript(path)) {

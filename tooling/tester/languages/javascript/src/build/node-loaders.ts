@@ -1,5 +1,5 @@
 /**
- * Asks Node itself to resolve a specifier. That includes the loaders which the user has registered, as with
+ * Asks Node itself to resolve a specifier, or to load a module. That includes the loaders which the user has registered, as with
  * `NODE_OPTIONS="--import ./register.mjs"`.
  */
 import { statSync } from "node:fs";
@@ -38,4 +38,27 @@ function resolveImport(importer: string, specifier: string): URL {
   hasRegisteredHook = true;
   const query = new URLSearchParams({ importer: pathToFileURL(importer).href, specifier });
   return new URL(import.meta.resolve(`glomers-resolve:?${query}`));
+}
+
+/**
+ * Returns what `await import(url)` would, or null if the module needs a top-level `await`. It requires a module that
+ * re-exports the namespace, because `require(url)` returns other values for some modules.
+ */
+export function importSync(url: string): object | null {
+  const wrapper = `glomers-import:${encodeURIComponent(url)}`;
+  const source = `export * as namespace from ${JSON.stringify(url)};`;
+  const hooks = registerHooks({
+    resolve: (specifier, context, resolveNext) =>
+      specifier === wrapper ? { url: wrapper, shortCircuit: true } : resolveNext(specifier, context),
+    load: (loaded, context, loadNext) =>
+      loaded === wrapper ? { format: "module", source, shortCircuit: true } : loadNext(loaded, context),
+  });
+  try {
+    return createRequire(import.meta.url)(wrapper).namespace;
+  } catch (error) {
+    if (Object(error).code === "ERR_REQUIRE_ASYNC_MODULE") return null;
+    throw error;
+  } finally {
+    hooks.deregister();
+  }
 }

@@ -15,6 +15,11 @@ export function isJavaScriptExtension(path: string): boolean {
   return /^(\.[cm]?[jt]s)?$/.test(extname(path));
 }
 
+/** Whether we can compile the file to a module. */
+export function isModuleFile(path: string): boolean {
+  return isJavaScriptExtension(path) || path.endsWith(".json");
+}
+
 export interface ReadOptions {
   /** The program's main file. The default is the file itself. */
   readonly entry?: string;

@@ -29,6 +29,8 @@ export interface ModuleScript {
   readonly module: CompiledModule;
   readonly script: Script;
   readonly hasTopLevelAwait: boolean;
+  /** The end of the module's URL, such as `?v=1`, if it was imported with a query. */
+  readonly query?: string;
 }
 
 type LinkTable = "imports" | "requires";
@@ -93,15 +95,12 @@ interface Instance {
 /** Loads the modules that the build has not compiled. Each importer is a module's own `filename`. */
 export interface Packages {
   createRequire(importer: string | URL): NodeJS.Require;
+  /** Loads the target of an `import` statement. Returns a promise only if it has a top-level `await`. */
+  load(importer: string, specifier: string): Promise<unknown> | undefined;
   /** Returns the exports for an `import` statement. */
   getImported(importer: string, specifier: string): unknown;
   importDynamically(importer: string, specifier: string): Promise<unknown>;
   resolve(importer: string, specifier: string): string;
-  /**
-   * If only a Node.js loader can resolve the specifier, returns the resolved URL. Otherwise returns the
-   * specifier unchanged.
-   */
-  followAlias(importer: string, specifier: string): string;
 }
 
 export interface LoaderHost {
@@ -109,7 +108,7 @@ export interface LoaderHost {
   getBuiltin(specifier: string): unknown;
   /** Set only for a server. */
   readonly packages?: Packages;
-  /** Set only for a standalone program that may compute import specifiers at run time. */
+  /** Set only if the program may import a module that its build lacks. */
   readonly findLateScript?: FindLateModule<ModuleScript> | undefined;
   /** Set only for Deno and Bun programs. */
   readonly otherRuntime?: RuntimeModules | undefined;
@@ -120,8 +119,8 @@ export interface LoaderHost {
    * run time.
    */
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
-  /** Called with a module's `path` when its evaluation begins, before that of its imports. */
-  readonly onModule?: ((path: string) => void) | undefined;
+  /** Called when a module's evaluation begins, before that of its imports. */
+  readonly onModule?: ((script: ModuleScript) => void) | undefined;
   /** Called right after a stateless module has run, before other code can change its exports. */
   readonly onStatelessModule?: (exports: object, classes: unknown) => void;
 }
@@ -195,7 +194,7 @@ export class ModuleLoader {
   #evaluate(script: ModuleScript): Promise<unknown> | undefined {
     if (this.#instances.has(script)) return this.#pending.get(script);
     const { module } = script;
-    this.#host.onModule?.(module.path);
+    this.#host.onModule?.(script);
     const instance: Instance = {
       exports: new this.#host.realm.global.Object(),
       filename: this.#toFilename(module),
@@ -218,8 +217,11 @@ export class ModuleLoader {
     try {
       const waits: Promise<unknown>[] = [];
       for (const specifier of module.staticImports) {
-        if (this.#isBuiltin(specifier) || this.#getPackagesFor(module, specifier, "imports")) continue;
-        const wait = this.#evaluate(this.#resolve(module, specifier, "imports"));
+        if (this.#isBuiltin(specifier)) continue;
+        const packages = this.#getPackagesFor(module, specifier, "imports");
+        const wait = packages
+          ? packages.load(instance.filename, specifier)
+          : this.#evaluate(this.#resolve(module, specifier, "imports"));
         if (wait !== undefined) waits.push(wait);
       }
       if (waits.length === 0 && !script.hasTopLevelAwait) {
@@ -259,7 +261,7 @@ export class ModuleLoader {
     const dirname = posix.dirname(filename);
     const { packages } = this.#host;
     const meta = {
-      url: pathToFileURL(filename).href,
+      url: pathToFileURL(filename).href + (script.query ?? ""),
       filename,
       dirname,
       main: script === this.#main,
@@ -297,22 +299,20 @@ export class ModuleLoader {
     };
     const resolve = (specifier: string): string => {
       if (this.#isBuiltin(specifier)) return specifier;
-      const packages = this.#getPackagesFor(from, specifier, "requires");
+      // Let Node.js resolve what the build lacks, because a server may rewrite the file before it loads it.
+      const packages = this.#findBuilt(from, specifier, "requires") ? undefined : this.#host.packages;
       if (packages) return packages.createRequire(importer).resolve(specifier);
       return this.#toFilename(this.#resolve(from, specifier, "requires").module);
     };
     return Object.assign(require, { main: this.#main && this.#instances.get(this.#main), resolve });
   }
 
-  async #importDynamically(from: CompiledModule, given: string): Promise<unknown> {
+  async #importDynamically(from: CompiledModule, specifier: string): Promise<unknown> {
     // Let the importing module finish its synchronous code first.
     await undefined;
-    if (this.#isBuiltin(given)) return toNamespace(this.#host.getBuiltin(given));
-    const importer = this.#toFilename(from);
-    // Resolve aliases first. Even an alias unknown at build time may point to a module that we compiled.
-    const specifier = this.#getPackagesFor(from, given, "imports")?.followAlias(importer, given) ?? given;
+    if (this.#isBuiltin(specifier)) return toNamespace(this.#host.getBuiltin(specifier));
     const packages = this.#getPackagesFor(from, specifier, "imports");
-    if (packages) return packages.importDynamically(importer, specifier);
+    if (packages) return packages.importDynamically(this.#toFilename(from), specifier);
     const script = this.#resolve(from, specifier, "imports");
     await this.#evaluate(script);
     const exports = this.#instances.get(script)?.exports;
@@ -342,17 +342,21 @@ export class ModuleLoader {
    * or if the host has no package loader.
    */
   #getPackagesFor(from: CompiledModule, specifier: string, table: LinkTable): Packages | undefined {
-    return this.#find(from, specifier, table) === undefined ? this.#host.packages : undefined;
+    const { packages } = this.#host;
+    return packages && this.#find(from, specifier, table) === undefined ? packages : undefined;
   }
 
   #find(from: CompiledModule, specifier: string, table: LinkTable): ModuleScript | undefined {
+    const condition = table === "imports" ? "import" : "require";
+    return this.#findBuilt(from, specifier, table) ?? this.#host.findLateScript?.(from, specifier, condition);
+  }
+
+  #findBuilt(from: CompiledModule, specifier: string, table: LinkTable): ModuleScript | undefined {
     return this.#scripts[from[table].get(specifier) ?? this.#findByPath(from, specifier)];
   }
 
   #resolve(from: CompiledModule, specifier: string, table: LinkTable): ModuleScript {
-    const condition = table === "imports" ? "import" : "require";
-    const script =
-      this.#find(from, specifier, table) ?? this.#host.findLateScript?.(from, specifier, condition);
+    const script = this.#find(from, specifier, table);
     if (script !== undefined) return script;
     if (!from.isDependency) this.#host.otherRuntime?.noteMissing(specifier);
     // Report only paths and computed specifiers. A missing bare name is common, because packages often probe

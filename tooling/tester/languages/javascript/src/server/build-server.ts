@@ -19,9 +19,9 @@ import { ImportType } from "../build/lex-module.ts";
 import { ModuleGraph, type Resolve } from "../build/module-graph.ts";
 import { findProgramFolder, isInSiblingPackage, readManifest } from "../build/program-folder.ts";
 import { resolveUrl } from "../build/resolve.ts";
-import type { SourceFile } from "../build/source-file.ts";
+import { isModuleFile, type SourceFile } from "../build/source-file.ts";
 import { isTypeScript } from "../compile/file-kinds.ts";
-import { type CompiledModule, findOrigin } from "../run/program.ts";
+import { type BuildRoot, type CompiledModule, findOrigin } from "../run/program.ts";
 import { inspectModule } from "./inspect-module.ts";
 import { describeMissingExport, type PackageImport, type ServerProgram } from "./program.ts";
 import { isAuthorsFile } from "./sender-locator.ts";
@@ -37,8 +37,6 @@ const LIBRARY_PACKAGES: ReadonlySet<unknown> = new Set([
 ]);
 
 interface ServerSettings extends BuildSettings {
-  /** Files that the server loads through a path computed at run time. */
-  readonly computedFiles?: readonly string[];
   /** Finds a file that the server has generated. */
   readonly resolveMissing?: Resolve;
 }
@@ -49,20 +47,15 @@ export async function buildServerProgram(
   args: readonly string[],
   settings: ServerSettings,
 ): Promise<ServerProgram> {
-  const { directory, computedFiles = [], resolveMissing } = settings;
+  const { directory, resolveMissing } = settings;
   const entry = realpathSync(path);
   const folder = findProgramFolder(entry);
   const graph = new ModuleGraph(entry, { isExternal: (file) => isPackageFile(file, folder), resolveMissing });
-  for (const file of computedFiles) graph.add(file);
   const isBuild = (file: string): boolean => graph.sources.get(file)?.texts !== undefined;
-  const isOwn = (file: string): boolean =>
-    isAuthorsFile(file, isInSiblingPackage(file, folder) ? findProgramFolder(file) : folder);
-  const hasSource = (file: string): boolean => isBuild(file) || (isOwn(entry) && isOwn(file));
+  const hasSource = (file: string): boolean => isBuild(file) || isOwnFile(file, { entry, folder });
   const modules = (await buildModules(graph, settings)).map((module): CompiledModule => {
     const file = join(folder, module.path);
-    // Node.js treats any file with `import` or `export` as an ES module.
-    const format = module.format === "transpiled" ? "module" : module.format;
-    return { ...module, path: file, format, isDependency: !hasSource(file) };
+    return toServerModule(module, file, hasSource(file));
   });
   const packageImports: PackageImport[] = [];
   for (const module of modules) {
@@ -84,6 +77,20 @@ export async function buildServerProgram(
     root,
     uses,
   };
+}
+
+/** Whether the user wrote the file. If the entry point is a package or build output, no file counts. */
+export function isOwnFile(file: string, { entry, folder }: Pick<BuildRoot, "entry" | "folder">): boolean {
+  return [entry, file].every((path) =>
+    isAuthorsFile(path, isInSiblingPackage(path, folder) ? findProgramFolder(path) : folder),
+  );
+}
+
+/** @param file - the module's absolute path */
+export function toServerModule(module: CompiledModule, file: string, hasSource: boolean): CompiledModule {
+  // Node.js treats any file with `import` or `export` as an ES module.
+  const format = module.format === "transpiled" ? "module" : module.format;
+  return { ...module, path: file, format, isDependency: !hasSource };
 }
 
 function findUses(
@@ -115,7 +122,7 @@ function isLibraryImport({ url }: PackageImport): boolean {
 }
 
 /** @param programFolder - the folder of the entry point's package */
-function isPackageFile(file: string, programFolder: string): boolean {
+export function isPackageFile(file: string, programFolder: string): boolean {
   const packageFolder = findProgramFolder(file);
   // Compile TypeScript and JSON ourselves. Node.js rejects TypeScript in `node_modules`, and needs an import
   // attribute for JSON.
@@ -133,9 +140,17 @@ async function listPackageImports(module: CompiledModule, graph: ModuleGraph): P
     if (specifier === undefined || module.imports.has(specifier)) continue;
     const url = await resolveUrl(module.path, specifier);
     const names = module.staticImports.includes(specifier) ? listImportedNames(source, specifier) : null;
-    if (url !== null) imports.push({ importer: module.path, specifier, url, names });
+    if (url === null || isCompiledOnDemand(url, graph.folder)) continue;
+    imports.push({ importer: module.path, specifier, url, names });
   }
   return imports;
+}
+
+/** The build omits a file that is imported with a query, such as `./a.js?v=1`. See `late-scripts.ts`. */
+function isCompiledOnDemand(url: string, programFolder: string): boolean {
+  if (!url.startsWith("file:") || !url.includes("?")) return false;
+  const file = fileURLToPath(url);
+  return isModuleFile(file) && !isPackageFile(file, programFolder);
 }
 
 /**

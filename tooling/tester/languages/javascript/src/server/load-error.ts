@@ -17,6 +17,16 @@ const MAX_LINE_CHARS = 200;
 
 const FRAME_LINE = /^\s+at /;
 
+/** A file that the server imported at run time could not be compiled. */
+export class LateCompileError extends SyntaxError {
+  readonly file: string;
+
+  constructor(file: string, cause: unknown) {
+    super(`${file}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    this.file = file;
+  }
+}
+
 /** @param stack - the error's stack trace, or the thrown value as text if there is no stack trace */
 export function createLoadError(program: ServerProgram, error: unknown, stack: string): LoadError {
   const { modules, root } = program;

@@ -7,12 +7,12 @@
  * realm is rejected with `NeedsIsolation`.
  */
 import { pathToFileURL } from "node:url";
-import type { Script } from "node:vm";
 import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
 import { InvalidValue } from "@gossip-glomers/engine/data";
+import { withFileReader } from "@gossip-glomers/host/files/read-sources";
 import { NeedsIsolation } from "@gossip-glomers/host/load-errors";
 import type { LoadedProgram, Nodes } from "@gossip-glomers/host/loaded-program";
-import { getCopyRoot, restorePaths } from "@gossip-glomers/host/worker/current-copy";
+import { restorePaths } from "@gossip-glomers/host/worker/current-copy";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   type NodeGuard,
@@ -21,18 +21,19 @@ import {
   simulatedGlobals,
 } from "@gossip-glomers/simulator";
 import { nodeGuard } from "@gossip-glomers/simulator/node";
-import { createHooks, HOOKS_GLOBAL } from "../record/hooks.ts";
+import { createSyntaxError } from "../build/compile-errors.ts";
+import { createHooks } from "../record/hooks.ts";
 import { recordInput } from "../record/record-input.ts";
 import { ScriptRecorder } from "../record/script-recorder.ts";
-import { compileModule, ModuleLoader, type Packages } from "../run/module-loader.ts";
+import type { CompiledModule } from "../run/program.ts";
 import { SourceLocator } from "../run/source-locator.ts";
+import { compileModules, type Evaluate, type LinkedProgram } from "./compile-modules.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
 import { noteNodeStart, removeDataDirectories, selectDataDirectory } from "./data-directories.ts";
 import { createErrorLocator } from "./error-locator.ts";
-import { createLoadError } from "./load-error.ts";
+import { createLoadError, LateCompileError } from "./load-error.ts";
 import { LoadedFiles } from "./loaded-files.ts";
 import { mapStacks } from "./map-stacks.ts";
-import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
 import { findOwnLibrary } from "./own-library.ts";
 import { importPackages } from "./packages.ts";
 import type { ServerProgram } from "./program.ts";
@@ -41,29 +42,16 @@ import { createSenderLocator } from "./sender-locator.ts";
 
 const MAX_PRINTED_FRAMES = 10;
 
-/**
- * A server that imports a new file whenever it loads would be rebuilt forever. After this many rebuilds, Node.js
- * loads any further files itself.
- */
-const MAX_REBUILDS = 100;
-
 /** Is called whenever a node is about to run. */
 type OnStep = (node: string) => void;
 
-/** The exports are wrapped in an object, so that an export named `then` does not make them a thenable. */
-type Evaluate = (
-  node: ScopedNode,
-  recordingHooks?: object,
-) => { readonly exports: unknown } | Promise<{ readonly exports: unknown }>;
-
 interface EvaluatedProgram {
-  readonly program: ServerProgram;
-  readonly packages: Packages;
+  readonly linked: LinkedProgram;
   readonly exports: unknown;
 }
 
 /**
- * Evaluates the module until its build is complete, checks its exports and parses its arguments. Then evaluates
+ * Evaluates the module, checks its exports and parses its arguments. Then evaluates
  * it once more, to check that it can be evaluated repeatedly.
  *
  * @param dataDirectory - the `GLOMERS_DATA_DIR` that packages see as they load. It must outlive the runs.
@@ -74,8 +62,9 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
   Object.assign(process.env, built.env);
   const selectDirectory = chooseDirectorySelector(built);
   if (dataDirectory !== undefined) process.env.GLOMERS_DATA_DIR = dataDirectory;
-  const { program, packages, exports } = await evaluateAndRebuild(built);
-  const evaluate = compileModules(program, packages);
+  const { linked, exports } = await evaluateAndRebuild(built);
+  const { program } = linked;
+  const evaluate = compileModules(linked);
   const getServer = await configureServer(exports, program.args, program.env).catch((error: unknown) => {
     throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
   });
@@ -117,10 +106,14 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
 
     // Instrument the modules on demand, so that other runs have no recording overhead.
     async prepareRecording(_options, recorder) {
-      const { instrumentProgram } = await import("../record/instrument-program.ts");
+      const { instrumentModule, instrumentProgram } = await import("../record/instrument-program.ts");
       const instrumented = { ...program, modules: instrumentProgram(program.modules) };
-      const evaluateInstrumented = compileModules(instrumented, packages);
       const locator = new SourceLocator(program.modules);
+      const transformLate = (module: CompiledModule): CompiledModule => {
+        locator.addLateModule(module);
+        return instrumentModule(module);
+      };
+      const evaluateInstrumented = compileModules({ ...linked, program: instrumented }, { transformLate });
       return (onStep) =>
         withoutFiles((environmentOptions) => {
           const processes = new Map<RunningNode, ScriptRecorder>();
@@ -157,47 +150,45 @@ function withoutFiles(environment: CreateEnvironment): Nodes {
   return { environment, listFiles: () => [], getIoReach: () => "none" };
 }
 
-/**
- * Evaluates the program, and rebuilds it until the build contains the code that it really loads. That includes files
- * that it imports by computed paths. Otherwise Node.js would load those files itself, and they would import separate
- * instances of the user's modules.
- */
+/** Evaluates the program. The build read the original files, so rebuilds it if it has rewritten one in the copy. */
 async function evaluateAndRebuild(built: ServerProgram): Promise<EvaluatedProgram> {
   const files = new LoadedFiles();
-  let program = built;
-  let hasSucceeded = false;
-  for (let rebuildCount = 0; ; rebuildCount += 1) {
-    mapStacks(program);
-    const packages = await importPackages(program.packageImports).catch((error: unknown) => {
-      throw describeImportError(program, error);
-    });
-    const knownFiles = new Set(files.listComputedFiles());
-    const [result] = await Promise.allSettled([evaluateAndRecord(program, packages, files)]);
-    hasSucceeded ||= result.status === "fulfilled";
-    const lacksFile = files.listComputedFiles().some((file) => !knownFiles.has(file));
-    // Only the first build reads the original files.
-    const isStale = program === built && built.hasRealFiles && files.hasRewrittenModule(built);
-    if ((lacksFile || isStale) && rebuildCount < MAX_REBUILDS) {
-      const { rebuildServer } = await import("./rebuild-server.ts");
-      program = await rebuildServer(program, files);
-      continue;
-    }
-    if (result.status === "fulfilled") return { program, packages, exports: result.value.exports };
-    throw hasSucceeded ? describeRepeatError(result.reason) : describeImportError(program, result.reason);
+  let linked = await linkProgram(built, files);
+  const [first] = await Promise.allSettled([evaluateAndRecord(linked)]);
+  let result = first;
+  if (built.hasRealFiles && files.hasRewrittenModule(built)) {
+    const { rebuildServer } = await import("./rebuild-server.ts");
+    linked = await linkProgram(await rebuildServer(built, files), files);
+    [result] = await Promise.allSettled([evaluateAndRecord(linked)]);
   }
+  if (result.status === "fulfilled") return { linked, exports: result.value.exports };
+  if (first.status === "fulfilled") throw describeRepeatError(result.reason);
+  if (result.reason instanceof LateCompileError) throw await locateCompileError(result.reason, linked);
+  throw describeImportError(linked.program, result.reason);
 }
 
-function evaluateAndRecord(
-  program: ServerProgram,
-  packages: Packages,
-  files: LoadedFiles,
-): Promise<{ readonly exports: unknown }> {
-  // Without real modules, a server can neither compute an import nor write to the copy.
-  if (!program.hasRealFiles) return evaluateOutsideRun(compileModules(program, packages));
-  const evaluate = compileModules(program, files.recordRequests(packages), (file) =>
-    files.recordModule(file),
+async function linkProgram(program: ServerProgram, files: LoadedFiles): Promise<LinkedProgram> {
+  const addToStacks = mapStacks(program);
+  const packages = await importPackages(program.packageImports).catch((error: unknown) => {
+    throw describeImportError(program, error);
+  });
+  // Without real modules, a server can neither compute an import nor write a file, so it needs no compilers.
+  const late = program.hasRealFiles ? await import("./late-scripts.ts") : undefined;
+  return { program, packages, files, addToStacks, LateScripts: late?.LateScripts };
+}
+
+function evaluateAndRecord(linked: LinkedProgram): Promise<{ readonly exports: unknown }> {
+  return evaluateOutsideRun(compileModules(linked, { recordsFiles: linked.program.hasRealFiles }));
+}
+
+function locateCompileError(
+  { file, cause }: LateCompileError,
+  { program, files }: LinkedProgram,
+): Promise<Error> {
+  return withFileReader(
+    (path) => files.readCopy(path),
+    () => createSyntaxError(file, cause, program.modules[0]?.path),
   );
-  return files.recordNativeLoads(() => evaluateOutsideRun(evaluate));
 }
 
 async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typeof Node | undefined> {
@@ -205,27 +196,6 @@ async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typ
   if (file === null) return undefined;
   const library: { readonly Node: typeof Node } = await import(pathToFileURL(file).href);
   return library.Node;
-}
-
-/** @param onModule - is called with each module's path just before the module is evaluated */
-function compileModules(
-  { modules, hasRealFiles }: ServerProgram,
-  packages: Packages,
-  onModule?: (file: string) => void,
-): Evaluate {
-  const scripts = modules.map((module) => compileModule(module, [...SCOPED_GLOBALS, HOOKS_GLOBAL]));
-  // Share one factory function per module across all nodes, so that V8 optimizes the code only once.
-  const factories = new Map(scripts.map(({ script }) => [script, script.runInThisContext()]));
-  return (node, recordingHooks) => {
-    const scope = createNodeScope(node, (from) => loader.createRequire(from));
-    const variables = { ...scope.globals, [HOOKS_GLOBAL]: recordingHooks };
-    const realm = { global: globalThis, run: (script: Script) => factories.get(script)(variables) };
-    // With real modules, a path that is built from `import.meta` must lead to the copy of the user's folder.
-    const directory = hasRealFiles ? `${getCopyRoot()}/` : "/";
-    const host = { realm, getBuiltin: scope.getBuiltin, packages, directory, onModule };
-    const loader: ModuleLoader = new ModuleLoader(scripts, host);
-    return loader.importEntryPoint();
-  };
 }
 
 /** Evaluates the module with the real clock and stdout, and cancels its timers once it has loaded. */

@@ -1,12 +1,12 @@
 /**
- * Uses Node.js to load the modules that are missing from a server's build: packages, and imports with
- * computed specifiers. With real modules, an importer is in the copy of the user's folder, so Node.js loads the
- * user's other files from there too. The build contains original paths, so lookups convert the importer.
+ * Uses Node.js to load a server's packages, which we do not compile. With real modules, an importer is in the copy of
+ * the user's folder. The build contains original paths, so lookups convert the importer.
  */
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
-import { restorePaths, toCopyUrl } from "@gossip-glomers/host/worker/current-copy";
-import { resolveWithLoaders } from "../build/node-loaders.ts";
+import { restorePaths } from "@gossip-glomers/host/worker/current-copy";
+import { isPath } from "../build/compile-errors.ts";
+import { importSync, resolveWithLoaders } from "../build/node-loaders.ts";
 import { type Packages, toEsExports } from "../run/module-loader.ts";
 import { describeMissingExport, type PackageImport } from "./program.ts";
 
@@ -16,9 +16,7 @@ import { describeMissingExport, type PackageImport } from "./program.ts";
  */
 export async function importPackages(imports: readonly PackageImport[]): Promise<Packages> {
   const imported = new Map<string, object>();
-  for (const { importer, specifier, url: original, names } of imports) {
-    // An import with a query, such as `./a.js?v=1`, is not compiled, so Node.js loads it from the copy.
-    const url = original.includes("?") ? toCopyUrl(original) : original;
+  for (const { importer, specifier, url, names } of imports) {
     const namespace = names === null ? await import(url).catch(() => null) : await import(url);
     if (namespace === null) continue;
     const missing = names?.find((name) => !(name in namespace));
@@ -31,16 +29,28 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
   return {
     createRequire,
     resolve: (importer, specifier) => resolve(importer, followAlias(importer, specifier)),
-    followAlias,
+    load,
     getImported(importer, specifier) {
-      const exports = findImported(importer, specifier);
-      if (exports === undefined)
-        throw new Error(`Cannot find package '${specifier}' imported from ${restorePaths(importer)}`);
-      return exports;
+      // In an import cycle, a module's imports may be bound before the loader has reached them.
+      void load(importer, specifier);
+      return findImported(importer, specifier) ?? {};
     },
     importDynamically: async (importer, specifier) =>
-      findImported(importer, specifier) ?? import(resolve(importer, specifier)),
+      findImported(importer, specifier) ?? import(resolve(importer, followAlias(importer, specifier))),
   };
+
+  /** Only a module that was compiled after the build can import something new. */
+  function load(importer: string, specifier: string): Promise<void> | undefined {
+    if (findImported(importer, specifier) !== undefined) return undefined;
+    const url = resolveWithLoaders(importer, specifier, "import")?.href;
+    if (url === undefined) throw createNotFoundError(restorePaths(importer), specifier);
+    const save = (namespace: object): void =>
+      void imported.set(`${restorePaths(importer)} ${specifier}`, toEsExports(namespace));
+    const namespace = importSync(url);
+    if (namespace === null) return import(url).then(save);
+    save(namespace);
+    return undefined;
+  }
 
   function followAlias(importer: string, specifier: string): string {
     try {
@@ -59,4 +69,11 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
     const known = imports.find((each) => each.importer === original && each.specifier === specifier);
     return known?.url ?? pathToFileURL(createRequire(importer).resolve(specifier)).href;
   }
+}
+
+/** Has Node.js's wording and code, which a server may test for when it imports an optional plugin. */
+function createNotFoundError(importer: string, specifier: string): Error {
+  const kind = isPath(specifier) ? "module" : "package";
+  const error = new Error(`Cannot find ${kind} '${specifier}' imported from ${importer}`);
+  return Object.assign(error, { code: "ERR_MODULE_NOT_FOUND" });
 }

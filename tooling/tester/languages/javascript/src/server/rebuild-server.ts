@@ -1,6 +1,6 @@
 /**
- * Builds a server again after it has been evaluated, from the files as it loaded them. The build uses the original
- * paths, even for a file that exists only in the copy of the user's folder, because runs take place in other copies.
+ * Builds a server again if it has rewritten one of its own modules, from the files as it loaded them. The build uses the
+ * original paths, even for a file that exists only in the copy of the user's folder, because runs use other copies.
  */
 import { withFileReader } from "@gossip-glomers/host/files/read-sources";
 import { findInCopy, restorePaths } from "@gossip-glomers/host/worker/current-copy";
@@ -17,13 +17,9 @@ export async function rebuildServer(program: ServerProgram, files: LoadedFiles):
     const file = await resolveSpecifier(findInCopy(importer), specifier, condition, findInCopy(entry));
     return file === null ? null : restorePaths(file);
   };
-  const settings = {
-    directory: program.root.directory,
-    computedFiles: files.listComputedFiles(),
-    resolveMissing: resolveInCopy,
-  };
+  const settings = { directory: program.root.directory, resolveMissing: resolveInCopy };
   const { modules, packageImports, root } = await withFileReader(
-    (file) => files.read(file),
+    (file) => files.readCopy(file),
     () => buildServerProgram(entry, program.args, settings),
   );
   return { ...program, modules, packageImports, root };
