@@ -316,13 +316,13 @@ describe.runIf(hasBrowser)("the page", () => {
     const follow = page.getByLabel("Follow");
     await follow.fill("2");
     // Wait for the next frame, by which the page has started its timer to update the URL.
-    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
-    await page.evaluate(() => {
+    await page.evaluate("new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))");
+    // Block for longer than that timer's 300 ms, so that it fires right after the navigation.
+    await page.evaluate(`{
       setTimeout(() => location.assign("#follow=3"));
-      // Block for longer than that timer's 300 ms, so that it fires right after the navigation.
       const dueAt = performance.now() + 400;
       while (performance.now() < dueAt);
-    });
+    }`);
     await expect.poll(() => follow.inputValue()).toBe("3");
     expect(page.url()).toMatch(/#follow=3$/);
   });
