@@ -65,6 +65,22 @@ describe("modules", () => {
     expect([code, logs]).toEqual([0, ["2 7 snippet 1", "2 7 snippet 1"]]);
   });
 
+  it("a CommonJS module has Node's `module` and `require.cache`", async () => {
+    const directory = writeFiles({
+      "main.cjs": echoNode(`const first = require("./lib.cjs");
+        const file = require.resolve("./lib.cjs");
+        const isCached = require.cache[file].exports === first;
+        delete require.cache[file];
+        const isFresh = module.require("./lib.cjs") !== first;
+        console.error(module.id, module.parent, first.parent === module, isCached, isFresh, require("./chosen.mjs"));
+        console.error(module.paths[0] === module.path + "/node_modules", module.paths.at(-1));`),
+      "lib.cjs": "exports.parent = module.parent;",
+      "chosen.mjs": 'const value = "chosen"; export { value as "module.exports" };',
+    });
+    const { logs } = await runEcho(directory, "main.cjs");
+    expect(logs).toEqual([". null true true true chosen", "true /node_modules"]);
+  });
+
   it("each node has its own modules, globals and prototypes", async () => {
     const directory = writeFiles({
       "main.js": echoNode(`const state = require("./state"), next = (n) => (n ?? 0) + 1;

@@ -262,6 +262,11 @@ describe("a plugin that a handler loads by a computed path", () => {
     import { state } from "./state.mjs";
     const require = createRequire(import.meta.url);
     const locate = (name) => import.meta.dirname + "/" + name;`;
+  const DUAL_PACKAGE = {
+    "node_modules/dual/package.json": '{ "exports": { "import": "./a.mjs", "require": "./b.cjs" } }',
+    "node_modules/dual/a.mjs": 'export const build = "import"; export { build as "module.exports" };',
+    "node_modules/dual/b.cjs": 'exports.build = "require";',
+  };
 
   /** The server answers correctly only if `condition` holds. */
   interface Row {
@@ -281,7 +286,29 @@ describe("a plugin that a handler loads by a computed path", () => {
       condition: '(require(locate("plugin.cjs")).owner ??= state) === state',
       files: { "plugin.cjs": "" },
     },
+    {
+      title: "fails if it imports a name that a file or a package does not export",
+      condition: `(await Promise.allSettled(["a.mjs", "b.mjs"].map((name) => import(locate(name)))))
+        .every(({ reason }) => /does not provide an export named 'typo'/.test(reason))`,
+      files: {
+        "a.mjs": 'import { typo } from "./state.mjs";',
+        "b.mjs": 'import { typo } from "@gossip-glomers/protocol";',
+      },
+    },
     ...includeIfNightly<Row>(
+      {
+        title: "may import a name that has no value yet, or is re-exported, or is in a cycle",
+        condition: '(await import(locate("plugin.mjs"))).count === 4',
+        files: {
+          "plugin.mjs": `import { first, second, state, late, space } from "./names.mjs";
+            export const count = [first, second, state, late].length;`,
+          "names.mjs": `import { count } from "./plugin.mjs";
+            export let first, second;
+            export * from "./state.mjs";
+            export * as space from "./state.mjs";
+            var late; export { late };`,
+        },
+      },
       {
         title: "may use an enum and an alias",
         condition: '(await import(locate("plugin.ts"))).state === state',
@@ -293,12 +320,21 @@ describe("a plugin that a handler loads by a computed path", () => {
       {
         title: "gets a package's build for import, even through require",
         condition: 'require(locate("plugin.mjs")).build === "import"',
-        files: {
-          "plugin.mjs": 'export { build } from "dual";',
-          "node_modules/dual/package.json": '{ "exports": { "import": "./a.mjs", "require": "./b.cjs" } }',
-          "node_modules/dual/a.mjs": 'export const build = "import"; export { build as "module.exports" };',
-          "node_modules/dual/b.cjs": 'exports.build = "require";',
-        },
+        files: { ...DUAL_PACKAGE, "plugin.mjs": 'export { build } from "dual";' },
+      },
+      {
+        title: "gets a package's build for import from import()",
+        condition: '(await import(locate("plugin.mjs"))).build === "import"',
+        files: { ...DUAL_PACKAGE, "plugin.mjs": 'export const { build } = await import("dual");' },
+      },
+      {
+        title: "is read again after it is deleted from require.cache",
+        condition: `["1", "2"].every((text) => {
+          fs.writeFileSync(locate("number.json"), text);
+          delete require.cache[require.resolve(locate("number.json"))];
+          return require(locate("number.json")) === Number(text);
+        })`,
+        files: {},
       },
       {
         title: "may import a package with a top-level await",

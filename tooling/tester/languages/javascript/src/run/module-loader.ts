@@ -13,9 +13,11 @@ import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { Script } from "node:vm";
+import { createInstance, createRequireCache, type Instance } from "./commonjs.ts";
 import type { RuntimeModules } from "./other-runtimes/other-runtime.ts";
 import {
   type CompiledModule,
+  describeMissingExport,
   type FindLateModule,
   IMPORTS_END,
   IMPORTS_START,
@@ -85,13 +87,6 @@ function toGeneratorBody(code: string): string {
     .replace(IMPORTS_END, () => `if (!${MODULE_HELPERS.isLinking}()) break; yield; }`);
 }
 
-/** The `module` object of CommonJS. */
-interface Instance {
-  exports: unknown;
-  readonly filename: string;
-  loaded: boolean;
-}
-
 /** Loads the modules that the build has not compiled. Each importer is a module's own `filename`. */
 export interface Packages {
   createRequire(importer: string | URL): NodeJS.Require;
@@ -121,6 +116,8 @@ export interface LoaderHost {
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
   /** Called when a module's evaluation begins, before that of its imports. */
   readonly onModule?: ((script: ModuleScript) => void) | undefined;
+  /** Called when the program deletes a module from `require.cache`. */
+  readonly onUnload?: (script: ModuleScript) => void;
   /** Called right after a stateless module has run, before other code can change its exports. */
   readonly onStatelessModule?: (exports: object, classes: unknown) => void;
 }
@@ -143,6 +140,7 @@ export class ModuleLoader {
    */
   readonly #waiting = new Map<ModuleScript, Generator>();
   #isLinking = false;
+  #requireCache: object | undefined;
 
   /** @param scripts - the entry point first */
   constructor(scripts: readonly ModuleScript[], host: LoaderHost) {
@@ -153,6 +151,7 @@ export class ModuleLoader {
   /** Prepares for another process in the same realm, by forgetting all modules except the stateless ones. */
   reset(host: LoaderHost): void {
     this.#host = host;
+    this.#requireCache = undefined;
     this.#pending.clear();
     this.#waiting.clear();
     for (const [script, { loaded }] of this.#instances) {
@@ -166,7 +165,7 @@ export class ModuleLoader {
    */
   runEntryPoint(): void {
     this.#main = this.#scripts[0];
-    if (this.#main !== undefined) void this.#evaluate(this.#main);
+    if (this.#main !== undefined) void this.#evaluate(this.#main, null);
   }
 
   /** Evaluates the entry point as an import would. Returns a promise only if there is a top-level `await`. */
@@ -184,22 +183,20 @@ export class ModuleLoader {
     const named = known.find(({ module }) => this.#toFilename(module) === filename);
     if (named === undefined && this.#host.packages) return this.#host.packages.createRequire(from);
     const script = named ?? this.#scripts[0];
-    return script === undefined ? undefined : this.#createRequire(script.module);
+    return script === undefined ? undefined : this.#createRequire(script);
   }
 
   /**
    * Runs a module, and returns a promise if it is still running. In an import cycle, this method can return
    * before the module has run.
+   *
+   * @param parent - see `Instance.parent`
    */
-  #evaluate(script: ModuleScript): Promise<unknown> | undefined {
+  #evaluate(script: ModuleScript, parent?: Instance | null): Promise<unknown> | undefined {
     if (this.#instances.has(script)) return this.#pending.get(script);
     const { module } = script;
     this.#host.onModule?.(script);
-    const instance: Instance = {
-      exports: new this.#host.realm.global.Object(),
-      filename: this.#toFilename(module),
-      loaded: false,
-    };
+    const instance = createInstance(new this.#host.realm.global.Object(), this.#toFilename(module), parent);
     this.#instances.set(script, instance);
     // Set `__esModule` now. In an import cycle, another module checks the flag before this module runs.
     if (hasEsSyntax(module)) Object.defineProperty(instance.exports, "__esModule", { value: true });
@@ -208,6 +205,7 @@ export class ModuleLoader {
       hasEsSyntax(module) && !script.hasTopLevelAwait ? Object(body()) : null;
     if (generator !== null) this.#waiting.set(script, generator);
     const run = (): unknown => {
+      this.#assertImportedNames(module);
       this.#waiting.delete(script);
       const result = generator === null ? body() : generator.next().value;
       instance.loaded = true;
@@ -240,6 +238,21 @@ export class ModuleLoader {
     }
   }
 
+  /** Throws as Node does if an imported name is not exported. The compiled code would just get `undefined`. */
+  #assertImportedNames(module: CompiledModule): void {
+    if (module.format !== "module") return;
+    for (const [specifier, names] of module.importedNames ?? []) {
+      if (this.#isBuiltin(specifier)) continue;
+      const target = this.#find(module, specifier, "imports");
+      // CommonJS may add exports later, and so may a module in an import cycle that has not run yet.
+      if (target && !(hasEsSyntax(target.module) && this.#instances.get(target)?.loaded)) continue;
+      const exports = Object(this.#getImport(module, specifier));
+      const missing = names.find((name) => !(name in exports));
+      if (missing === undefined) continue;
+      throw new this.#host.realm.global.SyntaxError(describeMissingExport(specifier, missing));
+    }
+  }
+
   /** Binds the imports and exports of a module that has not begun to run. */
   #link(script: ModuleScript): void {
     const generator = this.#waiting.get(script);
@@ -267,6 +280,7 @@ export class ModuleLoader {
       main: script === this.#main,
       ...(packages && { resolve: (specifier: string) => packages.resolve(filename, specifier) }),
     };
+    instance.require = this.#createRequire(script);
     const createBody = Object(this.#host.realm.run(script.script));
     const body = createBody(
       exports,
@@ -275,7 +289,7 @@ export class ModuleLoader {
       (specifier: string) => this.#getImport(module, specifier),
       (specifier: unknown) => this.#importDynamically(module, String(specifier)),
       this.#host.otherRuntime?.extendMeta(meta) ?? meta,
-      this.#createRequire(module),
+      instance.require,
       instance,
       filename,
       dirname,
@@ -283,19 +297,23 @@ export class ModuleLoader {
     return body.bind(module.format === "commonjs" ? exports : undefined);
   }
 
-  #createRequire(from: CompiledModule): unknown {
+  #createRequire(owner: ModuleScript): unknown {
+    const from = owner.module;
     const importer = this.#toFilename(from);
     const require = (specifier: string): unknown => {
       if (this.#isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
       const packages = this.#getPackagesFor(from, specifier, "requires");
       if (packages) return packages.createRequire(importer)(specifier);
       const script = this.#resolve(from, specifier, "requires");
-      if (this.#evaluate(script) !== undefined) {
+      if (this.#evaluate(script, this.#instances.get(owner)) !== undefined) {
         throw new Error(
           `require() cannot load ${script.module.path}, which has a top-level await. Use import()`,
         );
       }
-      return this.#instances.get(script)?.exports;
+      const exports = this.#instances.get(script)?.exports;
+      // An ES module can choose the value that `require` returns.
+      const isChosen = hasEsSyntax(script.module) && "module.exports" in Object(exports);
+      return isChosen ? Object(exports)["module.exports"] : exports;
     };
     const resolve = (specifier: string): string => {
       if (this.#isBuiltin(specifier)) return specifier;
@@ -304,7 +322,20 @@ export class ModuleLoader {
       if (packages) return packages.createRequire(importer).resolve(specifier);
       return this.#toFilename(this.#resolve(from, specifier, "requires").module);
     };
-    return Object.assign(require, { main: this.#main && this.#instances.get(this.#main), resolve });
+    this.#requireCache ??= createRequireCache(
+      this.#instances,
+      (script) => this.#unload(script),
+      this.#host.packages?.createRequire(importer).cache,
+    );
+    const main = this.#main && this.#instances.get(this.#main);
+    return Object.assign(require, { main, resolve, cache: this.#requireCache });
+  }
+
+  /** Makes the next `require` evaluate the module again. As in Node, this does not apply to ES modules. */
+  #unload(script: ModuleScript): void {
+    if (script.module.format === "module") return;
+    this.#instances.delete(script);
+    this.#host.onUnload?.(script);
   }
 
   async #importDynamically(from: CompiledModule, specifier: string): Promise<unknown> {
@@ -339,7 +370,7 @@ export class ModuleLoader {
 
   /**
    * Returns the package loader to use for `specifier`. Returns undefined if we compiled the module ourselves,
-   * or if the host has no package loader.
+   * or if the host has no package loader. To find out, it may have to compile the module.
    */
   #getPackagesFor(from: CompiledModule, specifier: string, table: LinkTable): Packages | undefined {
     const { packages } = this.#host;

@@ -111,6 +111,8 @@ export interface CompiledModule {
   /** Maps each specifier to the resolved module's index in `modules`. Omits built-in modules. */
   readonly imports: ReadonlyMap<string, number>;
   readonly requires: ReadonlyMap<string, number>;
+  /** The named imports of each specifier that is resolved only at run time. The loader checks that they exist. */
+  readonly importedNames?: ReadonlyMap<string, readonly string[]>;
   /** Whether the module may import a computed name, as in `require(name)`. */
   readonly mayComputeSpecifier?: boolean;
   /** Set only under a debugger. Otherwise the script is named `path`, which is the same on every machine. */
@@ -158,3 +160,8 @@ export const MODULE_HELPERS = {
  */
 export const IMPORTS_START = "/* glomers:imports */;";
 export const IMPORTS_END = "/* glomers:body */;";
+
+/** Uses Node.js's wording, so that `adviseOnImport` recognises it. */
+export function describeMissingExport(specifier: string, name: string): string {
+  return `The requested module '${specifier}' does not provide an export named '${name}'`;
+}

@@ -11,19 +11,18 @@ import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { adviseOnImport } from "@gossip-glomers/engine";
 import { CompileError } from "@gossip-glomers/host/compile-error";
-import { parse } from "acorn";
 import { type BuildSettings, buildModules } from "../build/build-modules.ts";
 import { locateImport } from "../build/compile-errors.ts";
 import { listLocalExports } from "../build/hoist-exports.ts";
-import { ImportType } from "../build/lex-module.ts";
+import { listImportedNames, mapImportedNames } from "../build/imported-names.ts";
 import { ModuleGraph, type Resolve } from "../build/module-graph.ts";
 import { findProgramFolder, isInSiblingPackage, readManifest } from "../build/program-folder.ts";
 import { resolveUrl } from "../build/resolve.ts";
 import { isModuleFile, type SourceFile } from "../build/source-file.ts";
 import { isTypeScript } from "../compile/file-kinds.ts";
-import { type BuildRoot, type CompiledModule, findOrigin } from "../run/program.ts";
+import { type BuildRoot, type CompiledModule, describeMissingExport, findOrigin } from "../run/program.ts";
 import { inspectModule } from "./inspect-module.ts";
-import { describeMissingExport, type PackageImport, type ServerProgram } from "./program.ts";
+import type { PackageImport, ServerProgram } from "./program.ts";
 import { isAuthorsFile } from "./sender-locator.ts";
 
 /**
@@ -55,7 +54,10 @@ export async function buildServerProgram(
   const hasSource = (file: string): boolean => isBuild(file) || isOwnFile(file, { entry, folder });
   const modules = (await buildModules(graph, settings)).map((module): CompiledModule => {
     const file = join(folder, module.path);
-    return toServerModule(module, file, hasSource(file));
+    const source = graph.sources.get(file);
+    const unresolved = module.staticImports.filter((specifier) => !module.imports.has(specifier));
+    const checked = source && { ...module, importedNames: mapImportedNames(source, unresolved) };
+    return toServerModule(checked ?? module, file, hasSource(file));
   });
   const packageImports: PackageImport[] = [];
   for (const module of modules) {
@@ -139,9 +141,13 @@ async function listPackageImports(module: CompiledModule, graph: ModuleGraph): P
   for (const specifier of new Set(source.imports.map(({ n }) => n))) {
     if (specifier === undefined || module.imports.has(specifier)) continue;
     const url = await resolveUrl(module.path, specifier);
-    const names = module.staticImports.includes(specifier) ? listImportedNames(source, specifier) : null;
     if (url === null || isCompiledOnDemand(url, graph.folder)) continue;
-    imports.push({ importer: module.path, specifier, url, names });
+    imports.push({
+      importer: module.path,
+      specifier,
+      url,
+      isDynamic: !module.staticImports.includes(specifier),
+    });
   }
   return imports;
 }
@@ -174,20 +180,4 @@ function mayExport({ hasEsSyntax, exportedNames, code }: SourceFile, name: strin
   if (!hasEsSyntax || exportedNames.includes(name) || /\bexport\s*\*/.test(code)) return true;
   // The lexer overlooks `b` in `export const a = 1, b = 2`.
   return listLocalExports(code).includes(name);
-}
-
-/** Lists the module's named imports from `specifier`, such as `a` in `import { a } from "x"`. */
-function listImportedNames({ code, imports }: SourceFile, specifier: string): string[] {
-  const names: string[] = [];
-  for (const { t: type, n: name, ss: start, se: end } of imports) {
-    if (type !== ImportType.Static || name !== specifier) continue;
-    const [statement] = parse(code.slice(start, end), { ecmaVersion: "latest", sourceType: "module" }).body;
-    if (statement?.type !== "ImportDeclaration") continue;
-    for (const binding of statement.specifiers) {
-      if (binding.type === "ImportSpecifier" && binding.imported.type === "Identifier") {
-        names.push(binding.imported.name);
-      }
-    }
-  }
-  return names;
 }

@@ -14,16 +14,23 @@ import { compileFile } from "../build/late-modules.ts";
 import { type Condition, searchSpecifier } from "../build/node-resolver.ts";
 import { askLoaders, findExactFile } from "../build/resolve.ts";
 import { isModuleFile } from "../build/source-file.ts";
-import type { ModuleScript } from "../run/module-loader.ts";
-import type { BuildRoot, CompiledModule, FindLateModule } from "../run/program.ts";
+import type { LoaderHost, ModuleScript } from "../run/module-loader.ts";
+import type { BuildRoot, CompiledModule } from "../run/program.ts";
 import { isOwnFile, isPackageFile, toServerModule } from "./build-server.ts";
 import { LateCompileError } from "./load-error.ts";
 import type { ServerProgram } from "./program.ts";
 
 export interface LateScriptsHost {
-  /** @param path - the path from which Node.js would read the module */
-  readFile(path: string, query: string): Buffer;
+  readFile(pathInCopy: string, query: string): Buffer;
   compile(module: CompiledModule): ModuleScript;
+}
+
+/** The file that a specifier leads to. */
+interface Target {
+  readonly pathInCopy: string;
+  readonly originalPath: string;
+  /** A query, as in `./a.js?v=1`, asks for another instance of the file. Usually empty. */
+  readonly query: string;
 }
 
 interface CachedScript {
@@ -34,71 +41,75 @@ interface CachedScript {
 export class LateScripts {
   readonly #root: BuildRoot;
   readonly #host: LateScriptsHost;
-  readonly #built: ReadonlyMap<string, ModuleScript>;
+  readonly #builtScripts: ReadonlyMap<string, ModuleScript>;
   /** The latest version of each file. A handler may generate a file with different content in each run. */
-  readonly #compiled = new Map<string, CachedScript>();
-  /** The requests that lead to a package. Every node makes them, so they are resolved only once. */
-  readonly #packageRequests = new Set<string>();
+  readonly #compileCache = new Map<string, CachedScript>();
+  /** The imports that lead to a package. Every node has the same, so they are resolved only once. */
+  readonly #packageImports = new Set<string>();
 
   constructor({ modules, root }: ServerProgram, built: readonly ModuleScript[], host: LateScriptsHost) {
     const entry = modules[0]?.path ?? "";
     this.#root = { entry, folder: root.folder, directory: root.directory, isForeign: false };
     this.#host = host;
-    this.#built = new Map(built.map((script) => [script.module.path, script]));
+    this.#builtScripts = new Map(built.map((script) => [script.module.path, script]));
   }
 
-  /** Returns the finder for one node. Like a process, a node reads each file once, when it first imports it. */
-  createFinder(): FindLateModule<ModuleScript> {
-    const scriptsByRequest = new Map<string, ModuleScript>();
-    const scriptsByFile = new Map(this.#built);
-    return (from, given, condition) => {
-      const request = JSON.stringify([from.path, given, condition]);
-      if (scriptsByRequest.has(request) || this.#packageRequests.has(request)) {
-        return scriptsByRequest.get(request);
-      }
-      // A query, as in `./a.js?v=1`, asks for another instance of the file.
-      const [specifier = ""] = condition === "import" ? given.split("?") : [given];
-      const query = given.slice(specifier.length);
-      const path = this.#resolve(from, specifier, condition);
-      if (path === null) return undefined;
-      const file = restorePaths(path);
-      if (isPackageFile(file, this.#root.folder)) {
-        this.#packageRequests.add(request);
-        return undefined;
-      }
-      const script = scriptsByFile.getOrInsertComputed(file + query, () => {
-        const content = this.#host.readFile(path, query);
-        return { ...this.#compile(file, content), query };
-      });
-      scriptsByRequest.set(request, script);
-      return script;
+  /** Returns the hooks for one node's loader. Like a process, a node gets each file as it was at its first import. */
+  createHooks(): Pick<LoaderHost, "findLateScript" | "onUnload"> {
+    // A handler may import the same specifier for every message, and resolving is slow.
+    const targets = new Map<string, Target>();
+    const scripts = new Map<string, ModuleScript>();
+    return {
+      findLateScript: (from, specifier, condition) => {
+        const key = JSON.stringify([from.path, specifier, condition]);
+        if (this.#packageImports.has(key)) return undefined;
+        const target = targets.get(key) ?? this.#resolve(from, specifier, condition);
+        if (target === null) return undefined;
+        if (!targets.has(key) && isPackageFile(target.originalPath, this.#root.folder)) {
+          this.#packageImports.add(key);
+          return undefined;
+        }
+        targets.set(key, target);
+        const id = target.originalPath + target.query;
+        return this.#builtScripts.get(id) ?? scripts.getOrInsertComputed(id, () => this.#load(target));
+      },
+      onUnload: ({ module, query = "" }) => void scripts.delete(module.path + query),
     };
   }
 
   /** Returns null if the specifier leads to no file that we can compile. */
-  #resolve(from: CompiledModule, given: string, condition: Condition): string | null {
+  #resolve(from: CompiledModule, specifier: string, condition: Condition): Target | null {
+    const [location = ""] = condition === "import" ? specifier.split("?") : [specifier];
+    const name = location.startsWith("file:") ? fileURLToPath(location) : location;
     const importer = findInCopy(from.path);
-    const specifier = given.startsWith("file:") ? fileURLToPath(given) : given;
-    const path =
-      findExactFile(importer, specifier) ??
-      searchSpecifier(importer, specifier, condition, findInCopy(this.#root.entry)) ??
-      askLoaders(importer, specifier, condition);
-    return path !== null && isModuleFile(path) ? path : null;
+    const pathInCopy =
+      findExactFile(importer, name) ??
+      searchSpecifier(importer, name, condition, findInCopy(this.#root.entry)) ??
+      askLoaders(importer, name, condition);
+    if (pathInCopy === null || !isModuleFile(pathInCopy)) return null;
+    return { pathInCopy, originalPath: restorePaths(pathInCopy), query: specifier.slice(location.length) };
   }
 
   /** @throws {LateCompileError} if the file has a syntax error */
+  #load({ pathInCopy, originalPath, query }: Target): ModuleScript {
+    const content = this.#host.readFile(pathInCopy, query);
+    let cached = this.#compileCache.get(originalPath);
+    if (!cached?.content.equals(content)) {
+      cached = { content, script: this.#compile(originalPath, content) };
+      this.#compileCache.set(originalPath, cached);
+    }
+    // The loader creates one instance for each script object.
+    return { ...cached.script, query };
+  }
+
   #compile(file: string, content: Buffer): ModuleScript {
-    const cached = this.#compiled.get(file);
-    if (cached?.content.equals(content)) return cached.script;
     try {
       const module = withFileReader(
-        (requested) => (requested === file ? content : readFileSync(findInCopy(requested))),
+        (path) => (path === file ? content : readFileSync(findInCopy(path))),
         () => compileFile(file, this.#root),
       );
       const hasSource = module.origins !== undefined || isOwnFile(file, this.#root);
-      const script = this.#host.compile(toServerModule(module, file, hasSource));
-      this.#compiled.set(file, { content, script });
-      return script;
+      return this.#host.compile(toServerModule(module, file, hasSource));
     } catch (error) {
       throw new LateCompileError(file, error);
     }

@@ -6,13 +6,14 @@
  * packages, and `inspect-module.ts` decides when that is safe. A server that cannot be evaluated twice in one
  * realm is rejected with `NeedsIsolation`.
  */
+import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { withFileReader } from "@gossip-glomers/host/files/read-sources";
 import { NeedsIsolation } from "@gossip-glomers/host/load-errors";
 import type { LoadedProgram, Nodes } from "@gossip-glomers/host/loaded-program";
-import { restorePaths } from "@gossip-glomers/host/worker/current-copy";
+import { findInCopy, restorePaths } from "@gossip-glomers/host/worker/current-copy";
 import type { Node } from "@gossip-glomers/protocol";
 import {
   type NodeGuard,
@@ -27,15 +28,13 @@ import { recordInput } from "../record/record-input.ts";
 import { ScriptRecorder } from "../record/script-recorder.ts";
 import type { CompiledModule } from "../run/program.ts";
 import { SourceLocator } from "../run/source-locator.ts";
-import { compileModules, type Evaluate, type LinkedProgram } from "./compile-modules.ts";
+import { type CompileModules, type Evaluate, prepareCompiler } from "./compile-modules.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
 import { noteNodeStart, removeDataDirectories, selectDataDirectory } from "./data-directories.ts";
 import { createErrorLocator } from "./error-locator.ts";
 import { createLoadError, LateCompileError } from "./load-error.ts";
 import { LoadedFiles } from "./loaded-files.ts";
-import { mapStacks } from "./map-stacks.ts";
 import { findOwnLibrary } from "./own-library.ts";
-import { importPackages } from "./packages.ts";
 import type { ServerProgram } from "./program.ts";
 import { ignoreRealIoDuring, watchRealIo } from "./real-io.ts";
 import { createSenderLocator } from "./sender-locator.ts";
@@ -46,7 +45,8 @@ const MAX_PRINTED_FRAMES = 10;
 type OnStep = (node: string) => void;
 
 interface EvaluatedProgram {
-  readonly linked: LinkedProgram;
+  readonly program: ServerProgram;
+  readonly compileModules: CompileModules;
   readonly exports: unknown;
 }
 
@@ -62,9 +62,8 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
   Object.assign(process.env, built.env);
   const selectDirectory = chooseDirectorySelector(built);
   if (dataDirectory !== undefined) process.env.GLOMERS_DATA_DIR = dataDirectory;
-  const { linked, exports } = await evaluateAndRebuild(built);
-  const { program } = linked;
-  const evaluate = compileModules(linked);
+  const { program, compileModules, exports } = await evaluateAndRebuild(built);
+  const evaluate = compileModules();
   const getServer = await configureServer(exports, program.args, program.env).catch((error: unknown) => {
     throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
   });
@@ -107,13 +106,15 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
     // Instrument the modules on demand, so that other runs have no recording overhead.
     async prepareRecording(_options, recorder) {
       const { instrumentModule, instrumentProgram } = await import("../record/instrument-program.ts");
-      const instrumented = { ...program, modules: instrumentProgram(program.modules) };
       const locator = new SourceLocator(program.modules);
       const transformLate = (module: CompiledModule): CompiledModule => {
         locator.addLateModule(module);
         return instrumentModule(module);
       };
-      const evaluateInstrumented = compileModules({ ...linked, program: instrumented }, { transformLate });
+      const evaluateInstrumented = compileModules({
+        modules: instrumentProgram(program.modules),
+        transformLate,
+      });
       return (onStep) =>
         withoutFiles((environmentOptions) => {
           const processes = new Map<RunningNode, ScriptRecorder>();
@@ -150,45 +151,25 @@ function withoutFiles(environment: CreateEnvironment): Nodes {
   return { environment, listFiles: () => [], getIoReach: () => "none" };
 }
 
-/** Evaluates the program. The build read the original files, so rebuilds it if it has rewritten one in the copy. */
+/** The build read the original files, so this rebuilds a server that rewrites one of its modules in the copy. */
 async function evaluateAndRebuild(built: ServerProgram): Promise<EvaluatedProgram> {
   const files = new LoadedFiles();
-  let linked = await linkProgram(built, files);
-  const [first] = await Promise.allSettled([evaluateAndRecord(linked)]);
-  let result = first;
-  if (built.hasRealFiles && files.hasRewrittenModule(built)) {
-    const { rebuildServer } = await import("./rebuild-server.ts");
-    linked = await linkProgram(await rebuildServer(built, files), files);
-    [result] = await Promise.allSettled([evaluateAndRecord(linked)]);
+  const [first] = await Promise.allSettled([evaluateProgram(built, files)]);
+  if (!(built.hasRealFiles && files.hasRewrittenModule(built))) {
+    if (first.status === "fulfilled") return first.value;
+    throw await describeLoadError(built, first.reason);
   }
-  if (result.status === "fulfilled") return { linked, exports: result.value.exports };
-  if (first.status === "fulfilled") throw describeRepeatError(result.reason);
-  if (result.reason instanceof LateCompileError) throw await locateCompileError(result.reason, linked);
-  throw describeImportError(linked.program, result.reason);
-}
-
-async function linkProgram(program: ServerProgram, files: LoadedFiles): Promise<LinkedProgram> {
-  const addToStacks = mapStacks(program);
-  const packages = await importPackages(program.packageImports).catch((error: unknown) => {
-    throw describeImportError(program, error);
+  const { rebuildServer } = await import("./rebuild-server.ts");
+  const rebuilt = await rebuildServer(built, files);
+  return evaluateProgram(rebuilt, files).catch(async (error: unknown) => {
+    throw first.status === "fulfilled" ? describeRepeatError(error) : await describeLoadError(rebuilt, error);
   });
-  // Without real modules, a server can neither compute an import nor write a file, so it needs no compilers.
-  const late = program.hasRealFiles ? await import("./late-scripts.ts") : undefined;
-  return { program, packages, files, addToStacks, LateScripts: late?.LateScripts };
 }
 
-function evaluateAndRecord(linked: LinkedProgram): Promise<{ readonly exports: unknown }> {
-  return evaluateOutsideRun(compileModules(linked, { recordsFiles: linked.program.hasRealFiles }));
-}
-
-function locateCompileError(
-  { file, cause }: LateCompileError,
-  { program, files }: LinkedProgram,
-): Promise<Error> {
-  return withFileReader(
-    (path) => files.readCopy(path),
-    () => createSyntaxError(file, cause, program.modules[0]?.path),
-  );
+async function evaluateProgram(program: ServerProgram, files: LoadedFiles): Promise<EvaluatedProgram> {
+  const compileModules = await prepareCompiler(program, files);
+  const { exports } = await evaluateOutsideRun(compileModules({ recordsFiles: program.hasRealFiles }));
+  return { program, compileModules, exports };
 }
 
 async function importNodeClass({ modules: [entry] }: ServerProgram): Promise<typeof Node | undefined> {
@@ -240,7 +221,13 @@ function describeRepeatError(error: unknown): NeedsIsolation {
   return new NeedsIsolation(restorePaths(error instanceof Error ? error.message : String(error)));
 }
 
-function describeImportError(program: ServerProgram, error: unknown): InvalidValue {
+async function describeLoadError(program: ServerProgram, error: unknown): Promise<InvalidValue> {
+  if (error instanceof LateCompileError) {
+    const readCopy = (path: string): Buffer => readFileSync(findInCopy(path));
+    return withFileReader(readCopy, () =>
+      createSyntaxError(error.file, error.cause, program.modules[0]?.path),
+    );
+  }
   const stack = restorePaths(error instanceof Error ? (error.stack ?? error.message) : String(error));
   const advice = adviseOnImport(stack);
   return advice === null ? createLoadError(program, error, stack) : new InvalidValue(advice);

@@ -25,13 +25,10 @@ export class LoadedFiles {
     return this.#contents.get(restorePaths(path) + query) ?? readFileSync(path);
   }
 
-  /** Like `read`, for the copy of one of the user's files. */
-  readCopy(file: string): Buffer {
-    return this.read(findInCopy(file));
-  }
-
-  /** Whether any module's content, as `readCopy` returns it, differs from its original file. */
+  /** Whether any module's content in the copy, as `read` returns it, differs from its original file. */
   hasRewrittenModule({ modules }: ServerProgram): boolean {
-    return modules.some(({ path }) => ifAccessible(() => !this.readCopy(path).equals(readFileSync(path))));
+    return modules.some(({ path }) =>
+      ifAccessible(() => !this.read(findInCopy(path)).equals(readFileSync(path))),
+    );
   }
 }

@@ -38,11 +38,6 @@ export interface PackageImport {
   readonly importer: string;
   readonly specifier: string;
   readonly url: string;
-  /** The imported names. Null for a dynamic `import()`, which is allowed to fail. */
-  readonly names: readonly string[] | null;
-}
-
-/** Uses Node.js's wording, so that `adviseOnImport` recognises it. */
-export function describeMissingExport(specifier: string, name: string): string {
-  return `The requested module '${specifier}' does not provide an export named '${name}'`;
+  /** Whether only `import()` asks for the package. Such an import is allowed to fail. */
+  readonly isDynamic: boolean;
 }

@@ -19,7 +19,7 @@ export async function rebuildServer(program: ServerProgram, files: LoadedFiles):
   };
   const settings = { directory: program.root.directory, resolveMissing: resolveInCopy };
   const { modules, packageImports, root } = await withFileReader(
-    (file) => files.readCopy(file),
+    (file) => files.read(findInCopy(file)),
     () => buildServerProgram(entry, program.args, settings),
   );
   return { ...program, modules, packageImports, root };
