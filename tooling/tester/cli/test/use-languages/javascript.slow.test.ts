@@ -48,6 +48,17 @@ describe("modules", () => {
     expect([code, logs]).toEqual([0, ["slow false true named named 7 late-slow import require"]]);
   });
 
+  it("a module in an import cycle sees the names that are re-exported from modules that run later", async () => {
+    const directory = writeFiles({
+      "main.mjs": echoNode('import { get } from "./index.mjs"; console.error(get());'),
+      "index.mjs": 'export * from "./first.mjs"; export * from "./second.mjs";',
+      "first.mjs": 'import { value } from "./alias.mjs"; export const get = () => value;',
+      "alias.mjs": 'export * from "./index.mjs";',
+      "second.mjs": 'export const value = "second";',
+    });
+    expect((await runEcho(directory, "main.mjs")).logs).toEqual(["second"]);
+  });
+
   it("a module that no string literal names is loaded on demand, once for each node", async () => {
     const directory = writeFiles({
       "main.cjs": echoNode(`const load = (name) => require(require("node:path").join(__dirname, name));
@@ -69,16 +80,18 @@ describe("modules", () => {
     const directory = writeFiles({
       "main.cjs": echoNode(`const first = require("./lib.cjs");
         const file = require.resolve("./lib.cjs");
-        const isCached = require.cache[file].exports === first;
+        const isCached = Object.keys(require.cache).includes(file) && require.cache[file] === module.children[0];
         delete require.cache[file];
         const isFresh = module.require("./lib.cjs") !== first;
         console.error(module.id, module.parent, first.parent === module, isCached, isFresh, require("./chosen.mjs"));
-        console.error(module.paths[0] === module.path + "/node_modules", module.paths.at(-1));`),
+        console.error(module.paths[0] === module.path + "/node_modules", module.paths.at(-1));
+        console.error(require("./uncached.cjs").name, require("./uncached.cjs") === require("./uncached.cjs"));`),
+      "uncached.cjs": 'delete require.cache[__filename]; exports.name = "uncached";',
       "lib.cjs": "exports.parent = module.parent;",
       "chosen.mjs": 'const value = "chosen"; export { value as "module.exports" };',
     });
     const { logs } = await runEcho(directory, "main.cjs");
-    expect(logs).toEqual([". null true true true chosen", "true /node_modules"]);
+    expect(logs).toEqual([". null true true true chosen", "true /node_modules", "uncached false"]);
   });
 
   it("each node has its own modules, globals and prototypes", async () => {

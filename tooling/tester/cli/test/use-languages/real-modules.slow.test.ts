@@ -464,6 +464,15 @@ describe("a module that writes files as it loads", () => {
         state.value = first + (await import(locate("version.mjs?2"))).default;`,
       ],
       [
+        "gets a file's new content after it deletes the file from require.cache",
+        `const require = createRequire(import.meta.url);
+        write("value.json", '"old"');
+        require(locate("value.json"));
+        write("value.json", '"new"');
+        delete require.cache[locate("value.json")];
+        state.value = require(locate("value.json"));`,
+      ],
+      [
         "may generate a module in its data directory",
         `const file = process.env.GLOMERS_DATA_DIR + "/generated.mjs";
         fs.writeFileSync(file, 'export default "new";');

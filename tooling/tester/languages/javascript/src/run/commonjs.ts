@@ -11,6 +11,7 @@ export interface Instance {
   readonly paths: readonly string[];
   /** The module that first required this one. As in Node, it is null for the main module, and absent after an import. */
   readonly parent: Instance | null | undefined;
+  readonly children: Instance[];
   loaded: boolean;
   require?: unknown;
 }
@@ -19,25 +20,36 @@ export function createInstance(exports: unknown, filename: string, parent: Insta
   const id = parent === null ? "." : filename;
   const path = dirname(filename);
   const paths = listAncestors(path).map((folder) => join(folder, "node_modules"));
-  return { exports, id, filename, path, paths, parent, loaded: false };
+  return { exports, id, filename, path, paths, parent, children: [], loaded: false };
 }
 
 /**
- * Returns a `require.cache` that looks up and deletes the loader's instances by their file names.
+ * Returns a `require.cache` that shows the loader's instances by their file names.
  *
+ * @param deleted - receives the key of each instance that the program deletes from the cache
  * @param others - the cache of the modules that Node.js has loaded
  */
 export function createRequireCache<Key>(
   instances: ReadonlyMap<Key, Instance>,
-  unload: (key: Key) => void,
+  deleted: Set<Key>,
   others: object = {},
 ): object {
-  const find = (name: PropertyKey) => instances.entries().find(([, { filename }]) => filename === name);
+  const listCached = () => instances.entries().filter(([key]) => !deleted.has(key));
+  const find = (name: PropertyKey) => listCached().find(([, { filename }]) => filename === name);
   return new Proxy(others, {
     get: (target, name) => find(name)?.[1] ?? Reflect.get(target, name),
+    has: (target, name) => find(name) !== undefined || name in target,
+    ownKeys: (target) => [
+      ...new Set([...Reflect.ownKeys(target), ...listCached().map(([, { filename }]) => filename)]),
+    ],
+    getOwnPropertyDescriptor(target, name) {
+      const value = find(name)?.[1];
+      if (value === undefined) return Reflect.getOwnPropertyDescriptor(target, name);
+      return { value, writable: true, enumerable: true, configurable: true };
+    },
     deleteProperty(target, name) {
       const entry = find(name);
-      if (entry !== undefined) unload(entry[0]);
+      if (entry !== undefined) deleted.add(entry[0]);
       return Reflect.deleteProperty(target, name);
     },
   });

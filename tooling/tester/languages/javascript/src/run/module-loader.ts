@@ -116,7 +116,7 @@ export interface LoaderHost {
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
   /** Called when a module's evaluation begins, before that of its imports. */
   readonly onModule?: ((script: ModuleScript) => void) | undefined;
-  /** Called when the program deletes a module from `require.cache`. */
+  /** Called when a module that was deleted from `require.cache` is required again. */
   readonly onUnload?: (script: ModuleScript) => void;
   /** Called right after a stateless module has run, before other code can change its exports. */
   readonly onStatelessModule?: (exports: object, classes: unknown) => void;
@@ -127,8 +127,12 @@ export class ModuleLoader {
   #host: LoaderHost;
   /** The entry point, if it runs as a program. */
   #main: ModuleScript | undefined;
-  /** The modules whose evaluation has begun. */
+  /** The modules whose evaluation has begun, and those in `#unreached`. */
   readonly #instances = new Map<ModuleScript, Instance>();
+  /** The modules that were linked before their evaluation began, with the function that runs each. */
+  readonly #unreached = new Map<ModuleScript, () => unknown>();
+  /** The modules that were deleted from `require.cache`. Each keeps its instance until it is required again. */
+  readonly #uncached = new Set<ModuleScript>();
   /**
    * Modules that are blocked on a top-level `await`. The `await` may be in the module itself or in a
    * dependency.
@@ -152,6 +156,8 @@ export class ModuleLoader {
   reset(host: LoaderHost): void {
     this.#host = host;
     this.#requireCache = undefined;
+    this.#unreached.clear();
+    this.#uncached.clear();
     this.#pending.clear();
     this.#waiting.clear();
     for (const [script, { loaded }] of this.#instances) {
@@ -193,32 +199,18 @@ export class ModuleLoader {
    * @param parent - see `Instance.parent`
    */
   #evaluate(script: ModuleScript, parent?: Instance | null): Promise<unknown> | undefined {
-    if (this.#instances.has(script)) return this.#pending.get(script);
+    if (this.#instances.has(script) && !this.#unreached.has(script)) return this.#pending.get(script);
     const { module } = script;
     this.#host.onModule?.(script);
-    const instance = createInstance(new this.#host.realm.global.Object(), this.#toFilename(module), parent);
-    this.#instances.set(script, instance);
-    // Set `__esModule` now. In an import cycle, another module checks the flag before this module runs.
-    if (hasEsSyntax(module)) Object.defineProperty(instance.exports, "__esModule", { value: true });
-    const body = this.#createBody(script, instance);
-    const generator: Generator | null =
-      hasEsSyntax(module) && !script.hasTopLevelAwait ? Object(body()) : null;
-    if (generator !== null) this.#waiting.set(script, generator);
-    const run = (): unknown => {
-      this.#assertImportedNames(module);
-      this.#waiting.delete(script);
-      const result = generator === null ? body() : generator.next().value;
-      instance.loaded = true;
-      if (module.isStateless) this.#host.onStatelessModule?.(Object(instance.exports), result);
-      return result;
-    };
+    const run = this.#unreached.get(script) ?? this.#instantiate(script, parent);
+    this.#unreached.delete(script);
     try {
       const waits: Promise<unknown>[] = [];
       for (const specifier of module.staticImports) {
         if (this.#isBuiltin(specifier)) continue;
         const packages = this.#getPackagesFor(module, specifier, "imports");
         const wait = packages
-          ? packages.load(instance.filename, specifier)
+          ? packages.load(this.#toFilename(module), specifier)
           : this.#evaluate(this.#resolve(module, specifier, "imports"));
         if (wait !== undefined) waits.push(wait);
       }
@@ -236,6 +228,27 @@ export class ModuleLoader {
       this.#waiting.delete(script);
       throw error;
     }
+  }
+
+  /** Creates a module's instance, and returns the function that runs its code. */
+  #instantiate(script: ModuleScript, parent?: Instance | null): () => unknown {
+    const { module } = script;
+    const instance = createInstance(new this.#host.realm.global.Object(), this.#toFilename(module), parent);
+    this.#instances.set(script, instance);
+    parent?.children.push(instance);
+    // Set `__esModule` now. In an import cycle, another module checks the flag before this module runs.
+    if (hasEsSyntax(module)) Object.defineProperty(instance.exports, "__esModule", { value: true });
+    const body = this.#createBody(script, instance);
+    const generator: Generator | null = canLinkEarly(script) ? Object(body()) : null;
+    if (generator !== null) this.#waiting.set(script, generator);
+    return () => {
+      this.#assertImportedNames(module);
+      this.#waiting.delete(script);
+      const result = generator === null ? body() : generator.next().value;
+      instance.loaded = true;
+      if (module.isStateless) this.#host.onStatelessModule?.(Object(instance.exports), result);
+      return result;
+    };
   }
 
   /** Throws as Node does if an imported name is not exported. The compiled code would just get `undefined`. */
@@ -304,6 +317,7 @@ export class ModuleLoader {
       if (this.#isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
       const packages = this.#getPackagesFor(from, specifier, "requires");
       if (packages) return packages.createRequire(importer)(specifier);
+      this.#unloadIfUncached(this.#resolve(from, specifier, "requires"));
       const script = this.#resolve(from, specifier, "requires");
       if (this.#evaluate(script, this.#instances.get(owner)) !== undefined) {
         throw new Error(
@@ -324,16 +338,16 @@ export class ModuleLoader {
     };
     this.#requireCache ??= createRequireCache(
       this.#instances,
-      (script) => this.#unload(script),
+      this.#uncached,
       this.#host.packages?.createRequire(importer).cache,
     );
     const main = this.#main && this.#instances.get(this.#main);
     return Object.assign(require, { main, resolve, cache: this.#requireCache });
   }
 
-  /** Makes the next `require` evaluate the module again. As in Node, this does not apply to ES modules. */
-  #unload(script: ModuleScript): void {
-    if (script.module.format === "module") return;
+  /** As in Node, an ES module runs only once, even if it was deleted from `require.cache`. */
+  #unloadIfUncached(script: ModuleScript): void {
+    if (!this.#uncached.delete(script) || script.module.format === "module") return;
     this.#instances.delete(script);
     this.#host.onUnload?.(script);
   }
@@ -352,13 +366,15 @@ export class ModuleLoader {
 
   /**
    * Returns an imported module's exports without running the module. During linking, the loader may not have
-   * reached that module yet. The exports are then empty.
+   * reached that module yet. It is then linked too, if it can be, and otherwise its exports are empty.
    */
   #getImport(from: CompiledModule, specifier: string): unknown {
     if (this.#isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
     const packages = this.#getPackagesFor(from, specifier, "imports");
     if (packages) return packages.getImported(this.#toFilename(from), specifier);
     const script = this.#resolve(from, specifier, "imports");
+    if (!this.#instances.has(script) && canLinkEarly(script))
+      this.#unreached.set(script, this.#instantiate(script));
     this.#link(script);
     const { exports } = this.#instances.get(script) ?? { exports: {} };
     return from.format === "module" && !hasEsSyntax(script.module) ? toNamespace(exports) : exports;
@@ -419,6 +435,10 @@ export class ModuleLoader {
 
 export function toFilename({ path }: CompiledModule, directory = PROGRAM_DIRECTORY): string {
   return posix.join(directory, path);
+}
+
+function canLinkEarly({ module, hasTopLevelAwait }: ModuleScript): boolean {
+  return hasEsSyntax(module) && !hasTopLevelAwait;
 }
 
 function hasEsSyntax({ format }: CompiledModule): boolean {

@@ -1,7 +1,7 @@
 /**
- * Compiles the user's files that a server with real modules imports, but that its build lacks: those with a computed
- * path, such as `import(join(folder, name))`, those with a query, and those that it generates. If Node.js loaded such a
- * file, all nodes would share it, and it would import separate instances of the server's modules.
+ * Compiles the *late* modules of a server with real modules. These are the user's files that its build lacks, because
+ * it generates them, or imports them with a query or by a computed path. If Node.js loaded such a file, all nodes would
+ * share it, and it would import separate instances of the server's modules.
  *
  * Files are found in the current copy of the user's folder. Modules get the original paths, because each run may use
  * another copy.
@@ -44,8 +44,8 @@ export class LateScripts {
   readonly #builtScripts: ReadonlyMap<string, ModuleScript>;
   /** The latest version of each file. A handler may generate a file with different content in each run. */
   readonly #compileCache = new Map<string, CachedScript>();
-  /** The imports that lead to a package. Every node has the same, so they are resolved only once. */
-  readonly #packageImports = new Set<string>();
+  /** The lookups that led to a package. All nodes import the same packages, so each is resolved only once. */
+  readonly #packageLookups = new Set<string>();
 
   constructor({ modules, root }: ServerProgram, built: readonly ModuleScript[], host: LateScriptsHost) {
     const entry = modules[0]?.path ?? "";
@@ -59,21 +59,31 @@ export class LateScripts {
     // A handler may import the same specifier for every message, and resolving is slow.
     const targets = new Map<string, Target>();
     const scripts = new Map<string, ModuleScript>();
+    // A node that deletes a file from `require.cache` asks for its present content.
+    const unloaded = new Set<string>();
+    const read = ({ pathInCopy, originalPath, query }: Target): Buffer =>
+      unloaded.has(originalPath) ? readFileSync(pathInCopy) : this.#host.readFile(pathInCopy, query);
     return {
       findLateScript: (from, specifier, condition) => {
         const key = JSON.stringify([from.path, specifier, condition]);
-        if (this.#packageImports.has(key)) return undefined;
+        if (this.#packageLookups.has(key)) return undefined;
         const target = targets.get(key) ?? this.#resolve(from, specifier, condition);
         if (target === null) return undefined;
         if (!targets.has(key) && isPackageFile(target.originalPath, this.#root.folder)) {
-          this.#packageImports.add(key);
+          this.#packageLookups.add(key);
           return undefined;
         }
         targets.set(key, target);
         const id = target.originalPath + target.query;
-        return this.#builtScripts.get(id) ?? scripts.getOrInsertComputed(id, () => this.#load(target));
+        return (
+          this.#builtScripts.get(id) ??
+          scripts.getOrInsertComputed(id, () => this.#createScript(target, read(target)))
+        );
       },
-      onUnload: ({ module, query = "" }) => void scripts.delete(module.path + query),
+      onUnload({ module }) {
+        scripts.delete(module.path);
+        unloaded.add(module.path);
+      },
     };
   }
 
@@ -90,9 +100,8 @@ export class LateScripts {
     return { pathInCopy, originalPath: restorePaths(pathInCopy), query: specifier.slice(location.length) };
   }
 
-  /** @throws {LateCompileError} if the file has a syntax error */
-  #load({ pathInCopy, originalPath, query }: Target): ModuleScript {
-    const content = this.#host.readFile(pathInCopy, query);
+  /** @throws {LateCompileError} if the file cannot be compiled */
+  #createScript({ originalPath, query }: Target, content: Buffer): ModuleScript {
     let cached = this.#compileCache.get(originalPath);
     if (!cached?.content.equals(content)) {
       cached = { content, script: this.#compile(originalPath, content) };

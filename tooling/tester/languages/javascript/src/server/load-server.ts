@@ -154,6 +154,7 @@ function withoutFiles(environment: CreateEnvironment): Nodes {
 /** The build read the original files, so this rebuilds a server that rewrites one of its modules in the copy. */
 async function evaluateAndRebuild(built: ServerProgram): Promise<EvaluatedProgram> {
   const files = new LoadedFiles();
+  // Hold back an error, because a stale module may have caused it.
   const [first] = await Promise.allSettled([evaluateProgram(built, files)]);
   if (!(built.hasRealFiles && files.hasRewrittenModule(built))) {
     if (first.status === "fulfilled") return first.value;
