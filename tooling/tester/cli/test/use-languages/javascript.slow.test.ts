@@ -59,6 +59,20 @@ describe("modules", () => {
     expect((await runEcho(directory, "main.mjs")).logs).toEqual(["second"]);
   });
 
+  it("a program with an import cycle starts, although exponentially many import paths lead to a module", async () => {
+    const files: Record<string, string> = {
+      "main.mjs": echoNode('import "./index.mjs";'),
+      "index.mjs": 'export * from "./first.mjs"; export * from "./layer-60.mjs";',
+      "first.mjs": 'import "./index.mjs";',
+      "layer-0.mjs": "export {};",
+      "layer-1.mjs": "export {};",
+    };
+    for (let layer = 2; layer <= 60; layer++) {
+      files[`layer-${layer}.mjs`] = `import "./layer-${layer - 1}.mjs"; import "./layer-${layer - 2}.mjs";`;
+    }
+    expect((await runEcho(writeFiles(files), "main.mjs")).code).toBe(0);
+  });
+
   it("a module that no string literal names is loaded on demand, once for each node", async () => {
     const directory = writeFiles({
       "main.cjs": echoNode(`const load = (name) => require(require("node:path").join(__dirname, name));

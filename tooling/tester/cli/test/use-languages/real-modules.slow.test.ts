@@ -337,6 +337,20 @@ describe("a plugin that a handler loads by a computed path", () => {
         files: {},
       },
       {
+        title: "loads its packages in order, even in an import cycle",
+        condition: '(await import(locate("plugin.mjs"))).isAfterSetup',
+        files: {
+          "plugin.mjs": 'import "./cycle.mjs"; import "./setup.mjs"; export { isAfterSetup } from "reader";',
+          "cycle.mjs": 'import "./plugin.mjs";',
+          "setup.mjs": 'import { settings } from "settings"; settings.isSet = true;',
+          "node_modules/settings/package.json": '{ "exports": "./main.mjs" }',
+          "node_modules/settings/main.mjs": "export const settings = {};",
+          "node_modules/reader/package.json": '{ "exports": "./main.mjs" }',
+          "node_modules/reader/main.mjs":
+            'import { settings } from "settings"; export const isAfterSetup = settings.isSet;',
+        },
+      },
+      {
         title: "may import a package with a top-level await",
         condition: '(await import(locate("plugin.mjs"))).value === 2',
         files: {

@@ -92,7 +92,7 @@ export interface Packages {
   createRequire(importer: string | URL): NodeJS.Require;
   /** Loads the target of an `import` statement. Returns a promise only if it has a top-level `await`. */
   load(importer: string, specifier: string): Promise<unknown> | undefined;
-  /** Returns the exports for an `import` statement. */
+  /** Returns the exports for an `import` statement. During linking, they are empty if the package has not loaded yet. */
   getImported(importer: string, specifier: string): unknown;
   importDynamically(importer: string, specifier: string): Promise<unknown>;
   resolve(importer: string, specifier: string): string;
@@ -373,9 +373,12 @@ export class ModuleLoader {
     const packages = this.#getPackagesFor(from, specifier, "imports");
     if (packages) return packages.getImported(this.#toFilename(from), specifier);
     const script = this.#resolve(from, specifier, "imports");
-    if (!this.#instances.has(script) && canLinkEarly(script))
-      this.#unreached.set(script, this.#instantiate(script));
-    this.#link(script);
+    // Link an unreached module only once. Relinking it for each path that leads to it would take exponential time.
+    if (!this.#unreached.has(script)) {
+      const isNew = !this.#instances.has(script) && canLinkEarly(script);
+      if (isNew) this.#unreached.set(script, this.#instantiate(script));
+      this.#link(script);
+    }
     const { exports } = this.#instances.get(script) ?? { exports: {} };
     return from.format === "module" && !hasEsSyntax(script.module) ? toNamespace(exports) : exports;
   }

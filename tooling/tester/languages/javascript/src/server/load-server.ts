@@ -51,8 +51,8 @@ interface EvaluatedProgram {
 }
 
 /**
- * Evaluates the module, checks its exports and parses its arguments. Then evaluates
- * it once more, to check that it can be evaluated repeatedly.
+ * Evaluates the module, checks its exports and parses its arguments. Then evaluates it once more, to check that it can
+ * be evaluated repeatedly.
  *
  * @param dataDirectory - the `GLOMERS_DATA_DIR` that packages see as they load. It must outlive the runs.
  * @throws {InvalidValue} if the module throws, exports no server or rejects its arguments

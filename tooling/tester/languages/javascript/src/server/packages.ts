@@ -15,11 +15,12 @@ import type { PackageImport } from "./program.ts";
  * the real disk.
  */
 export async function importPackages(imports: readonly PackageImport[]): Promise<Packages> {
-  const imported = new Map<string, object>();
-  const toKey = (importer: string, specifier: string): string => `${restorePaths(importer)} ${specifier}`;
+  const urlsByImport = new Map<string, string>();
+  const exportsByUrl = new Map<string, object>();
   for (const { importer, specifier, url, isDynamic } of imports) {
+    urlsByImport.set(`${importer} ${specifier}`, url);
     const namespace = isDynamic ? await import(url).catch(() => null) : await import(url);
-    if (namespace !== null) imported.set(toKey(importer, specifier), toEsExports(namespace));
+    if (namespace !== null) exportsByUrl.set(url, toEsExports(namespace));
   }
 
   return {
@@ -29,22 +30,18 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
       isPath(specifier) || URL.canParse(specifier)
         ? new URL(specifier, pathToFileURL(importer)).href
         : findUrl(importer, specifier),
-    load,
-    getImported(importer, specifier) {
-      // In an import cycle, a module's imports may be bound before the loader has reached them.
-      void load(importer, specifier);
-      return imported.get(toKey(importer, specifier)) ?? {};
+    load: (importer, specifier) => load(findUrl(importer, specifier)),
+    getImported: (importer, specifier) => exportsByUrl.get(findUrl(importer, specifier)) ?? {},
+    async importDynamically(importer, specifier) {
+      const url = findUrl(importer, specifier);
+      return exportsByUrl.get(url) ?? import(url);
     },
-    importDynamically: async (importer, specifier) =>
-      imported.get(toKey(importer, specifier)) ?? import(findUrl(importer, specifier)),
   };
 
-  /** Only a module that was compiled after the build can import something new. */
-  function load(importer: string, specifier: string): Promise<void> | undefined {
-    const key = toKey(importer, specifier);
-    if (imported.has(key)) return undefined;
-    const url = findUrl(importer, specifier);
-    const save = (namespace: object): void => void imported.set(key, toEsExports(namespace));
+  /** Only a module that was compiled after the build can import a new package. */
+  function load(url: string): Promise<void> | undefined {
+    if (exportsByUrl.has(url)) return undefined;
+    const save = (namespace: object): void => void exportsByUrl.set(url, toEsExports(namespace));
     const namespace = importSync(url);
     if (namespace === null) return import(url).then(save);
     save(namespace);
@@ -54,13 +51,14 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
   /** @throws if the module does not exist */
   function findUrl(importer: string, specifier: string): string {
     const original = restorePaths(importer);
-    const known = imports.find((each) => each.importer === original && each.specifier === specifier);
-    if (known !== undefined) return known.url;
-    // Like the build, accept a package's file without its extension, which only `require` finds.
-    const url =
-      resolveWithLoaders(importer, specifier, "import") ?? resolveWithLoaders(importer, specifier, "require");
-    if (url === null) throw createNotFoundError(original, restorePaths(specifier));
-    return url.href;
+    return urlsByImport.getOrInsertComputed(`${original} ${specifier}`, () => {
+      // Like the build, accept a package's file without its extension, which only `require` finds.
+      const url =
+        resolveWithLoaders(importer, specifier, "import") ??
+        resolveWithLoaders(importer, specifier, "require");
+      if (url === null) throw createNotFoundError(original, restorePaths(specifier));
+      return url.href;
+    });
   }
 }
 
