@@ -65,7 +65,7 @@ export function CodePanel({ sectionRef, step, onReplace, children, ...editorProp
       {isPickerOpen && (
         <VersionPicker
           versions={otherVersions}
-          solvedCode={savedWork.loadSolvedCode(step)}
+          passedCode={savedWork.listPassedCode(step)}
           onRestore={replace}
           onClose={() => setPickerOpen(false)}
         />

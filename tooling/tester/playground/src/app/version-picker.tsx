@@ -6,7 +6,7 @@ import type { Origin, Version } from "../workspace/saved-work.ts";
 interface Props {
   /** Newest first. */
   readonly versions: readonly Version[];
-  readonly solvedCode: string | null;
+  readonly passedCode: readonly string[];
   readonly onRestore: (code: string) => void;
   readonly onClose: () => void;
 }
@@ -17,7 +17,7 @@ const LABELS: Readonly<Record<Origin, string>> = {
   link: "Code from a link, edited",
 };
 
-export function VersionPicker({ versions, solvedCode, onRestore, onClose }: Props): JSX.Element {
+export function VersionPicker({ versions, passedCode, onRestore, onClose }: Props): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   // Prefer the user's own code to a newer edit of the solution, which is often only a stray keystroke.
   const [selected, setSelected] = useState(versions.find(({ origin }) => origin === "own") ?? versions[0]);
@@ -46,7 +46,7 @@ export function VersionPicker({ versions, solvedCode, onRestore, onClose }: Prop
               />
               <span>
                 <b>{LABELS[version.origin]}</b> {formatTime(version.editedAt)}
-                {version.code === solvedCode && ", solved the step"}
+                {passedCode.includes(version.code) && ", solved the step"}
               </span>
             </label>
           ))}

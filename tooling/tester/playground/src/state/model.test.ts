@@ -1,6 +1,7 @@
 /**
  * Applies random user actions to two tabs of one browser, while results arrive late and out of order. The model is
- * what each tab must show, and the code and settings with which each step must open.
+ * what each tab must show, the code and settings with which each step must open, and the versions that must stay
+ * restorable.
  */
 import { setImmediate } from "node:timers/promises";
 import type { FinishedRun } from "@gossip-glomers/report/play";
@@ -9,7 +10,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { FakeRunner, formatInputs, isPassing, readInputs } from "../../test/fake-runner.ts";
 import { createTabStorage, FakeStorage } from "../../test/fake-storage.ts";
 import { assertFinished, editSolution, runWorkspace } from "../../test/run-in-node.ts";
-import { getStarterCode } from "../lessons/sources.ts";
+import { getSolution, getStarterCode } from "../lessons/sources.ts";
 import { getStep } from "../lessons/steps.ts";
 import { loadWorkspace } from "../workspace/load-workspace.ts";
 import type { SavedWork } from "../workspace/saved-work.ts";
@@ -24,9 +25,11 @@ const BEHAVIOURS = ["correct", "wasteful", "fragile", "broken"];
 
 const WEIGHTS = {
   edit: 3,
+  solve: 2,
   undo: 2,
   "change settings": 4,
   "restore code": 1,
+  "show solution": 1,
   "open link": 2,
   "open step": 1,
   "show failure": 2,
@@ -46,6 +49,8 @@ interface TabModel {
   isLink: boolean;
   preview: Pick<Workspace, "options" | "seed" | "baseline"> | null;
   readonly undoStack: string[];
+  /** The code that the tab typed since its code was last replaced. The next edit may overwrite only this. */
+  draft: string | null;
 }
 
 interface BrowserTab {
@@ -73,17 +78,39 @@ class Browser {
   readonly #storage = new FakeStorage();
   readonly #validRun: FinishedRun;
   readonly #ownByStep = new Map(STEP_IDS.map((id) => [id, createWorkspace(getStep(id))]));
+  /** The code that has solved a step, in the format of `#listVersions`. */
+  readonly #passed = new Set<string>();
 
   constructor(validRun: FinishedRun) {
     this.#validRun = validRun;
   }
 
   async openTab(): Promise<void> {
-    const model = { workspace: this.#getOwn("5c"), isLink: false, preview: null, undoStack: [] };
+    const model = { workspace: this.#getOwn("5c"), isLink: false, preview: null, undoStack: [], draft: null };
     this.tabs.push(await this.#loadPage("#5c", createTabStorage(), model));
   }
 
+  /** Applies an action, and checks that it removed no version except a draft that the user typed over. */
   async act(index: number, action: Action, choice: number): Promise<void> {
+    if (action === "solve") {
+      await this.act(index, "edit", choice % 2);
+      return this.act(index, "deliver all results", 0);
+    }
+    const { model } = pick(this.tabs, index);
+    const isTyping = action === "edit" || action === "undo";
+    const typedOver = isTyping ? `${model.workspace.step} ${model.draft}` : null;
+    const kept = this.#listVersions().filter((version) => version !== typedOver || this.#passed.has(version));
+    await this.#apply(index, action, choice);
+    expect(this.#listVersions(), "the user's versions").toEqual(expect.arrayContaining(kept));
+    for (const id of STEP_IDS) this.#passed.add(`${id} ${this.#storage.getItem(`glomers passed ${id}`)}`);
+  }
+
+  #listVersions(): readonly string[] {
+    const saved = this.#storage.openTab();
+    return STEP_IDS.flatMap((id) => saved.listVersions(getStep(id)).map(({ code }) => `${id} ${code}`));
+  }
+
+  async #apply(index: number, action: Exclude<Action, "solve">, choice: number): Promise<void> {
     const { tab, saved, model, pending } = pick(this.tabs, index);
     const { session } = tab;
     const { step, code } = model.workspace;
@@ -95,11 +122,15 @@ class Browser {
         if (action === "edit") model.undoStack.push(code);
         tab.editCode(edited, choice === 0);
         this.#expectCode(model, edited, session.isPreview);
+        if (!session.isLinkCode) model.draft = edited;
         break;
       }
-      case "restore code": {
-        const restored = saved.listVersions(getStep(step))[choice]?.code ?? getStarterCode(getStep(step));
+      case "restore code":
+      case "show solution": {
+        const version = saved.listVersions(getStep(step))[choice]?.code ?? getStarterCode(getStep(step));
+        const restored = action === "show solution" ? getSolution(getStep(step)) : version;
         session.replaceCode(restored);
+        model.draft = null;
         if (model.isLink) this.#expectOpened(model, this.#getOwn(step), false);
         this.#expectCode(model, restored, session.isPreview);
         break;
@@ -222,6 +253,7 @@ class Browser {
     const { tabStorage, model } = pick(this.tabs, index);
     model.preview = null;
     model.undoStack.length = 0;
+    model.draft = null;
     this.tabs[index] = await this.#loadPage(hash, tabStorage, model);
   }
 
@@ -229,6 +261,7 @@ class Browser {
     if (workspace.step !== model.workspace.step) model.undoStack.length = 0;
     model.workspace = workspace;
     model.isLink = isLink;
+    model.draft = null;
     model.preview = null;
   }
 
@@ -264,7 +297,7 @@ const scripts = fc.array(fc.tuple(fc.constantFrom(0, 0, 1), actions, fc.nat(7)),
   size: "max",
 });
 
-test("a verdict is always that of the code and settings on screen, and the user's own settings survive", async () => {
+test("a verdict is always that of the code and settings on screen, and the user's versions and settings survive", async () => {
   const options = "-w echo --node-count 1 --time-limit 1 --rate 2 --recovery 0";
   const validRun = await runWorkspace({ step: "1", code: editSolution("1"), options, seed: 1 });
   assertFinished(validRun);

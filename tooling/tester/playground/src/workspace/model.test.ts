@@ -1,6 +1,7 @@
 /**
  * Applies random user actions to two tabs that share one storage. The model is a list of the code that was in an
- * editor just before something replaced it. If the user typed that code, it must stay restorable for ever.
+ * editor when it passed grading, or just before something replaced it. If the user typed that code, it must stay
+ * restorable for ever.
  */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -16,6 +17,7 @@ const STEPS = [getStep("3b"), getStep("3c")] as const;
 const ACTIONS = [
   "append",
   "rewrite",
+  "pass",
   "show solution",
   "reset",
   "restore",
@@ -48,8 +50,12 @@ const actions = fc.array(
   { maxLength: 40, size: "max" },
 );
 
-test("the last version that the user typed before each replacement can be restored", async () => {
-  const oldWork = { "glomers code 3c": "// old code", "glomers earlier 3c": "// old backup" };
+test("code that the user typed can be restored, if it passed or something replaced it", async () => {
+  const oldWork = {
+    "glomers code 3c": "// old code",
+    "glomers earlier 3c": "// old backup",
+    "glomers passed 3c": "// old pass",
+  };
   await fc.assert(
     fc.property(fc.boolean(), actions, (hasOldWork, script) => {
       const storage = new FakeStorage(hasOldWork ? oldWork : {});
@@ -73,6 +79,11 @@ test("the last version that the user typed before each replacement can be restor
             session.editCode(edited);
             break;
           }
+          case "pass":
+            if (session.isLinkCode) break;
+            saved.savePassedCode(step, code);
+            promiseCode();
+            break;
           case "show solution":
           case "reset":
             session.replaceCode(action === "reset" ? getStarterCode(step) : getSolution(step));

@@ -5,7 +5,7 @@
  *     glomers editor STEP           the code with which the step opens, which may be our solution
  *     glomers settings STEP         the user's options and seed, or `null` for the step's defaults
  *     glomers passed STEP           the last code that passed grading
- *     glomers version STEP ID       one version of the user's code
+ *     glomers version STEP ID       one version of the user's code, or code that passed if ID starts with `passed-`
  *
  * Only the tab that created a version changes its code, and nothing deletes it. So tabs need no locks, and the
  * other keys can be overwritten without losing code.
@@ -40,7 +40,8 @@ export interface Version {
 
 const LAST_STEP_KEY = "glomers step";
 const VERSION_PREFIX = "glomers version ";
-/** The keys that hold code which may be in no version. Further typing changes the version that passed. */
+const PASSED_ID_PREFIX = "passed-";
+/** The keys in which earlier releases saved code that may be in no version. */
 const CODE_SLOTS = ["passed", "code", "earlier", "solved"] as const;
 
 export class SavedWork {
@@ -96,11 +97,23 @@ export class SavedWork {
     return this.#get("passed", step) === code;
   }
 
+  /** Marks the step as solved, and saves the code as a version that no later edit or pass changes. */
   savePassedCode(step: Step, code: string): void {
-    // A look at our solution must not cost the user their own passing code.
-    const previous = this.findVersion(step, this.#get("passed", step) ?? code);
-    if (previous !== null && isOurCode(step, code)) this.saveVersion(step, getCopyId(previous), previous);
+    // Releases up to 0.8.0 saved a pass only under the key that is about to be overwritten.
+    const previous = this.#get("passed", step);
+    if (previous !== null) this.#keepPass(step, previous, null);
+    this.#keepPass(step, code, Date.now());
     this.#storage.set(`glomers passed ${step.id}`, code);
+  }
+
+  /** Lists all code that has solved the step, oldest first. The list may include our solution. */
+  listPassedCode(step: Step): readonly string[] {
+    const passes = this.#readVersions(step, PASSED_ID_PREFIX);
+    passes.sort((a, b) => (a.editedAt ?? 0) - (b.editedAt ?? 0));
+    const passedCode = new Set(passes.map(({ code }) => code));
+    const latest = this.loadSolvedCode(step);
+    if (latest !== null) passedCode.add(latest);
+    return [...passedCode];
   }
 
   /** @param id from `getCopyId`, or from `createVersionId` in this tab */
@@ -110,12 +123,7 @@ export class SavedWork {
 
   /** Lists the distinct versions, newest first. Omits the starter code and the solution, which have their own buttons. */
   listVersions(step: Step): readonly Version[] {
-    const versions: Version[] = [];
-    for (const key of this.#storage.listKeys()) {
-      if (!key.startsWith(`${VERSION_PREFIX}${step.id} `)) continue;
-      const version = parseVersion(this.#storage.get(key));
-      if (version !== null) versions.push(version);
-    }
+    const versions = this.#readVersions(step);
     for (const slot of CODE_SLOTS) {
       const code = this.#get(slot, step);
       if (code !== null) versions.push({ code, origin: "own", editedAt: null });
@@ -132,6 +140,23 @@ export class SavedWork {
 
   findVersion(step: Step, code: string): Version | null {
     return this.listVersions(step).find((version) => version.code === code) ?? null;
+  }
+
+  /** @param editedAt the time to record if the code is not one of the user's versions */
+  #keepPass(step: Step, code: string, editedAt: number | null): void {
+    if (this.#readVersions(step, PASSED_ID_PREFIX).some((pass) => pass.code === code)) return;
+    const version = this.findVersion(step, code) ?? { code, origin: "own", editedAt };
+    this.saveVersion(step, `${PASSED_ID_PREFIX}${createVersionId()}`, version);
+  }
+
+  #readVersions(step: Step, idPrefix = ""): Version[] {
+    const versions: Version[] = [];
+    for (const key of this.#storage.listKeys()) {
+      if (!key.startsWith(`${VERSION_PREFIX}${step.id} ${idPrefix}`)) continue;
+      const version = parseVersion(this.#storage.get(key));
+      if (version !== null) versions.push(version);
+    }
+    return versions;
   }
 
   #get(slot: string, step: Step): string | null {

@@ -78,6 +78,22 @@ test("the code that passed can be restored after typing over it, and after our s
   expect(listCode(saved)).toEqual(["// typed over", "// passes"]);
 });
 
+test.each(["a link", "our solution"])("the user's solution survives a passing edit of %s", async (source) => {
+  const saved = new FakeStorage().openTab();
+  const session = await open(saved);
+  session.editCode("// passes");
+  saved.savePassedCode(step, "// passes");
+  session.editCode("// typed over");
+  const link = await loadWorkspace(await encodeLink({ ...defaults, code: "// theirs" }), saved);
+  if (source === "a link") session.open(link);
+  else session.replaceCode(getSolution(step));
+  const edited = `${session.workspace.code}\n`;
+  session.editCode(edited);
+  saved.savePassedCode(step, edited);
+  expect(listCode(saved).toSorted()).toEqual(["// passes", "// typed over", edited].toSorted());
+  expect(saved.listPassedCode(step)).toEqual(["// passes", edited]);
+});
+
 test("consecutive edits make one version, and our own code makes none", async () => {
   const saved = new FakeStorage().openTab();
   const session = await open(saved);

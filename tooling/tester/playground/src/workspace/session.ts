@@ -2,7 +2,8 @@
  * The workspace of one tab, and the rules for saving it.
  *
  * The first edit after the code was opened or replaced starts a new version, and later edits update that version.
- * So the starter code, the solution, a link and another tab never overwrite anything that the user typed.
+ * So the starter code, the solution, a link and another tab never overwrite anything that the user typed. Code
+ * that passes grading is also saved as a separate version, which never changes.
  *
  * A link is a workspace of its own. Edits to it are saved as a version, but it never changes the code or the
  * settings with which the step opens. A test that failed grading is shown as a *preview*, whose settings
