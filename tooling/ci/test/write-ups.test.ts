@@ -2,7 +2,8 @@
  * `commands-in-documents.nightly.test.ts` tests each part's solution by running the commands in its write-up.
  * This file checks that the write-ups cover every part. That is cheaper than running the parts again.
  */
-import { readFileSync } from "node:fs";
+import { mkdirSync, mkdtempDisposableSync, readFileSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
@@ -40,6 +41,17 @@ test("the clone's ./glomers passes on arguments and the exit code", async () => 
   const { code, output } = await runProgram("./glomers", ["workloads", "no such"], { cwd: root });
   expect(output).toContain("no such");
   expect(code).toBe(254);
+});
+
+test("the clone's ./glomers starts through a chain of absolute and relative links", async () => {
+  using temporary = mkdtempDisposableSync(join(tmpdir(), "glomers links-"));
+  const folder = temporary.path;
+  mkdirSync(join(folder, "dotfiles/bin"), { recursive: true });
+  symlinkSync(join(root, "glomers"), join(folder, "dotfiles/absolute"));
+  symlinkSync("../absolute", join(folder, "dotfiles/bin/glomers"));
+  symlinkSync("dotfiles/bin", join(folder, "bin"));
+  const result = await runProgram("sh", ["bin/glomers", "--version"], { cwd: folder });
+  expect(result).toMatchObject({ code: 0, output: expect.stringMatching(/^\d+\.\d+/) });
 });
 
 test("a part that is copied to the root of the clone can import the libraries", async () => {

@@ -38,6 +38,12 @@ test("a clone's script and the command that npm links to the clone are the same 
   expect(detectCliName(at("clone/clone-bin.js"), at("clone"), "")).toBe("./glomers");
 });
 
+test("the name is `glomers` if a link to the clone's script is on the PATH", () => {
+  write("clone/glomers", '#!/bin/sh\nbin="$basedir/dist/bin.js"\n');
+  link("bin/glomers", "clone/glomers");
+  expect(detectCliName(at("clone/dist/bin.js"), at("home"), at("bin"))).toBe("glomers");
+});
+
 test("the name is `./glomers` in the root of a clone, although npx would find it too", () => {
   link("clone/node_modules/.bin/glomers", "clone/dist/bin.js");
   write("clone/glomers", '#!/bin/sh\nbin="$basedir/dist/bin.js"\n');
