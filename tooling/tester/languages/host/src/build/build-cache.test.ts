@@ -34,3 +34,9 @@ test("an entry that exceeds the capacity is dropped, and evicts nothing", () => 
   cache.write("large", new Uint8Array(26));
   expect(readdirSync(folder)).toEqual(["small"]);
 });
+
+test("an empty file counts as missing", () => {
+  const folder = createDirectory().path;
+  writeFileSync(join(folder, "key"), "");
+  expect(new BuildCache(folder).read("key")).toBeNull();
+});

@@ -7,7 +7,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { cacheFolder, homeFolder } from "@gossip-glomers/maelstrom";
-import { writeAtomically } from "@gossip-glomers/trace/file-system";
+import { statIfPresent, writeAtomically } from "@gossip-glomers/trace/file-system";
 
 /** Enough for about 50 builds. */
 const DEFAULT_CAPACITY_BYTES = 256 * 2 ** 20;
@@ -21,6 +21,14 @@ export function findCacheFolder(name: CacheName, env: NodeJS.ProcessEnv = proces
   return join(dirname(maelstromFolder), name);
 }
 
+/**
+ * Whether a file in our cache is present. An empty file counts as missing: we do not sync our writes, so a power
+ * loss can leave a new file without its content.
+ */
+export function isCached(path: string): boolean {
+  return (statIfPresent(path)?.size ?? 0) > 0;
+}
+
 export class BuildCache {
   readonly #folder: string;
   readonly #capacityBytes: number;
@@ -32,6 +40,7 @@ export class BuildCache {
 
   read(key: string): Uint8Array | null {
     const path = join(this.#folder, key);
+    if (!isCached(path)) return null;
     try {
       // Touch the file, because eviction is by last use.
       utimesSync(path, new Date(), new Date());

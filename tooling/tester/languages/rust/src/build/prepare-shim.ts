@@ -7,9 +7,9 @@
  * self-test. A compiler that fails only that test still gets virtual time, without the hooks.
  */
 import { hash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, renameSync } from "node:fs";
+import { mkdirSync, mkdtempDisposableSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { BuildCache, findCacheFolder } from "@gossip-glomers/host/build/build-cache";
+import { BuildCache, findCacheFolder, isCached } from "@gossip-glomers/host/build/build-cache";
 import { hashFolder } from "@gossip-glomers/host/files/read-sources";
 import { passesSelfTest, type RunSelfTest } from "@gossip-glomers/host/self-test";
 import { createUnsupportedError } from "@gossip-glomers/host/unsupported";
@@ -67,7 +67,7 @@ async function compile(
   const inputs = JSON.stringify([description, flags, hashFolder(SHIM_FOLDER)]);
   const key = hash("sha256", inputs).slice(0, 32);
   const path = join(findCacheFolder("rust"), "shims", `${key}.${extension}`);
-  if (existsSync(path)) return path;
+  if (isCached(path)) return path;
   await withScratchFolder(async (scratch) => {
     const output = join(scratch, `shim.${extension}`);
     await runRustc(listArguments(output), folder);

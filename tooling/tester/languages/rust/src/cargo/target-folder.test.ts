@@ -5,7 +5,8 @@ import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { findCargoBinary } from "./find-binary.ts";
 import { planProcessLaunch, planVirtualBuild } from "./plan-build.ts";
-import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-folder.ts";
+import { claimTargetFolder, findLatestVersion, keepVersion, locateTargetFolder } from "./target-folder.ts";
+import { writeWrapper } from "./wrapper.ts";
 
 beforeEach(() => void vi.stubEnv("XDG_CACHE_HOME", createProject({})));
 afterEach(() => void vi.unstubAllEnvs());
@@ -34,6 +35,16 @@ it("keeps the executable of a running command through the next build", () => {
   writeFileSync(executable, "second");
   expect(readFileSync(keepVersion(binary, executable), "utf8")).toBe("second");
   expect(readFileSync(first, "utf8")).toBe("first");
+});
+
+it("treats an empty executable or wrapper as missing, and writes it again", () => {
+  const binary = createBinary();
+  const executable = join(binary.folder, "node");
+  writeFileSync(executable, "code");
+  const writeBoth = () => [keepVersion(binary, executable), writeWrapper(binary, [], {})];
+  for (const path of writeBoth()) writeFileSync(path, "");
+  expect(findLatestVersion(binary)).toBeNull();
+  for (const path of writeBoth()) expect(readFileSync(path, "utf8")).not.toBe("");
 });
 
 it("gives both clocks the owner's profile, which a later debug build does not change", () => {

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { findCacheFolder } from "@gossip-glomers/host/build/build-cache";
+import { findCacheFolder, isCached } from "@gossip-glomers/host/build/build-cache";
 import { listEntries } from "@gossip-glomers/host/files/project-files";
 import { statIfPresent, writeAtomically } from "@gossip-glomers/trace/file-system";
 import type { CargoBinary } from "./crate.ts";
@@ -57,7 +57,7 @@ export function keepVersion(binary: NamedBinary, executable: string): string {
   const folder = join(locateVersions(binary), hash(content));
   const copy = join(folder, binary.name);
   mkdirSync(folder, { recursive: true });
-  if (!existsSync(copy)) writeAtomically(copy, content, 0o755);
+  if (!isCached(copy)) writeAtomically(copy, content, 0o755);
   utimesSync(folder, new Date(), new Date());
 
   for (const old of listVersions(binary).slice(KEPT_VERSIONS)) rmSync(old, { recursive: true, force: true });
@@ -67,7 +67,9 @@ export function keepVersion(binary: NamedBinary, executable: string): string {
 /** Returns the executable that most recently ran in virtual time, or null. */
 export function findLatestVersion(binary: NamedBinary): string | null {
   const [folder] = listVersions(binary);
-  return folder === undefined ? null : join(folder, binary.name);
+  if (folder === undefined) return null;
+  const executable = join(folder, binary.name);
+  return isCached(executable) ? executable : null;
 }
 
 /** Lists the folders of a binary's versions, most recently used first. */

@@ -8,6 +8,7 @@ import { hash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { isCached } from "@gossip-glomers/host/build/build-cache";
 import { readProgramFile } from "@gossip-glomers/host/files/read-sources";
 import { listAncestors, writeAtomically } from "@gossip-glomers/trace/file-system";
 import { parse } from "smol-toml";
@@ -29,7 +30,7 @@ export function writeWrapper(
   const script = `#!/usr/bin/env bash\nexec ${words.join(" ")}\n`;
   const key = hash("sha256", script).slice(0, 12);
   const path = join(locateTargetFolder(binary), `rustc-wrapper-${key}`);
-  if (!existsSync(path)) writeAtomically(path, script, 0o755);
+  if (!isCached(path)) writeAtomically(path, script, 0o755);
   return path;
 }
 
