@@ -1,5 +1,6 @@
 /** A script runs in a copy of the user's folder, which is gone afterwards. */
-import { existsSync, readFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
@@ -35,3 +36,42 @@ it.each(["SIGINT", "SIGKILL"] as const)(
     for (const file of Object.keys(files)) expect(existsSync(join(parent, file)), file).toBe(true);
   },
 );
+
+/** Outlives the end of its input. On Linux, it also starts a child outside its process group. */
+const LINGERING_NODE = `import { spawn } from "node:child_process";
+import { renameSync, writeFileSync } from "node:fs";
+const child = spawn("sleep", ["60"], { detached: process.platform === "linux", stdio: "ignore" });
+process.on("uncaughtException", () => {});
+setTimeout(() => process.exit(), 60_000);
+writeFileSync("../outside/new", [process.pid, child.pid].join());
+renameSync("../outside/new", "../outside/pids");
+${ECHO}`;
+
+it.each(["node node.mjs", "env node node.mjs"])(
+  "SIGKILL ends the nodes of --bin '%s' and their children, and leaves no folder",
+  async (bin) => {
+    const parent = createProject({ "mine/node.mjs": LINGERING_NODE, "outside/keep": "", "tmp/keep": "" });
+    // A path that is cut at its line break would name the folder `tmp`.
+    const temporary = join(parent, "tmp\n *");
+    mkdirSync(temporary);
+    const args = ["test", "-w", "echo", "--node-count", "1", "--time-limit", "600", "--bin", bin];
+    const cli = spawnGlomers(join(parent, "mine"), args, undefined, { TMPDIR: temporary });
+    const report = join(parent, "outside/pids");
+    await waitFor(() => expect(existsSync(report)).toBe(true));
+    const pids = readFileSync(report, "utf8");
+    expect(countLiving(pids)).toBe(2);
+    cli.kill("SIGKILL");
+    await cli.finished;
+    await waitFor(() => expect(countLiving(pids)).toBe(0));
+    await waitFor(() =>
+      expect(readdirSync(temporary).filter((name) => name.startsWith("glomers"))).toEqual([]),
+    );
+    expect(existsSync(join(parent, "tmp/keep"))).toBe(true);
+  },
+);
+
+/** Zombies do not count, because many containers never reap them. */
+function countLiving(pids: string): number {
+  const { stdout } = spawnSync("ps", ["-o", "stat=", "-p", pids], { encoding: "utf8" });
+  return stdout.match(/^\s*[^Z\s]/gm)?.length ?? 0;
+}

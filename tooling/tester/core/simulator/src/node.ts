@@ -2,6 +2,7 @@
 export { WallClock } from "./clock/wall-clock.ts";
 export { currentNode, leaveNodeContext } from "./host/in-process/node-context.ts";
 export { bindContext, muteNodeConsole, nodeGuard, redirectBuiltins } from "./host/in-process/node-guard.ts";
+export { deleteAfterExit } from "./host/process/cleanup-shell.ts";
 export {
   adoptGroup,
   killGroup,

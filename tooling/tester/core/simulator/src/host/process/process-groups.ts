@@ -8,16 +8,23 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { listNames, readIfPresent } from "@gossip-glomers/trace/file-system";
+import { killAfterExit } from "./cleanup-shell.ts";
 
 const liveGroups = new Set<number>();
 let isExitHookInstalled = false;
 
-/** Tracks the group led by `pid`, and kills it when this process exits. */
+/** Tracks the group led by `pid`, and kills it when this process exits or is killed. */
 export function adoptGroup(pid: number): void {
   liveGroups.add(pid);
+  updateCleanupShell();
   if (isExitHookInstalled) return;
   isExitHookInstalled = true;
   process.on("exit", reapNodes);
+}
+
+/** Call this after each change of `liveGroups`, so that the shell never kills a group whose id has been reused. */
+function updateCleanupShell(): void {
+  killAfterExit(liveGroups, `${MARKER_VARIABLE}=${ownMarker}`);
 }
 
 /** Kills all nodes and their descendants. This runs on exit; a signal handler must call it explicitly. */
@@ -49,6 +56,7 @@ export async function killGroup(pid: number): Promise<void> {
   }
   // Any remaining members are zombies.
   liveGroups.delete(pid);
+  updateCleanupShell();
 }
 
 /** Sends a signal to the adopted group led by `pid`. */

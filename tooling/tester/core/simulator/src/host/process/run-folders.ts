@@ -10,9 +10,10 @@
  */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, isAbsolute, join } from "node:path";
+import { dirname, isAbsolute, join, resolve } from "node:path";
 import { nodeFolderName, type SavedFile } from "@gossip-glomers/trace";
 import { listEntries } from "@gossip-glomers/trace/file-system";
+import { deleteAfterExit } from "./cleanup-shell.ts";
 
 const DATA_FOLDER = "data";
 const WORKING_FOLDER = "working-directory";
@@ -35,6 +36,7 @@ export class RunFolders {
   constructor() {
     if (openFolders.size === 0) process.on("exit", removeOpenFolders);
     openFolders.add(this);
+    deleteAfterExit(resolve(this.#root));
   }
 
   /** Returns the node's data directory, and creates it on the first call. */
