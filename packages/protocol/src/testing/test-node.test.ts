@@ -1,4 +1,5 @@
-import { expect, expectTypeOf, test } from "vitest";
+import { describe, expect, expectTypeOf, test } from "vitest";
+import { message } from "../definition.ts";
 import { RpcError } from "../error/rpc-error.ts";
 import { gCounter } from "../generated/contracts.ts";
 import type { Node } from "../node/node.ts";
@@ -71,4 +72,51 @@ test("a timeout quotes only the end of a long log", async () => {
   const problem = await node.request("c1", gCounter.read, {}).catch(String);
   expect(problem).toContain("line 1000.");
   expect(problem).not.toContain("line 1.");
+});
+
+describe("while a request is in flight", () => {
+  const work = message<{ ms: number; fails?: boolean }>("work");
+
+  function serveWork(node: Node): void {
+    node.on(work, async ({ ms, fails }) => {
+      await node.sleep(ms);
+      if (fails) throw RpcError.abort("deposed");
+    });
+  }
+
+  test("advance moves the clock by exactly its argument, so a crash strikes before the reply", async () => {
+    const node = await probe(serveWork);
+    const reply = node.request("c1", work, { ms: 3_000 });
+    await node.world.advance(10);
+    await node.world.advance(20);
+    expect(node.world.now).toBe(30);
+    node.crash();
+    await expect(reply).rejects.toThrow("did not reply");
+    expect(node.world.now).toBe(5_000);
+  });
+
+  test("another request returns as soon as it has its own reply", async () => {
+    const node = await probe(serveWork);
+    const slowReply = node.request("c1", work, { ms: 3_000 });
+    await node.request("c2", work, { ms: 100 });
+    expect(node.world.now).toBe(100);
+    await slowReply;
+    expect(node.world.now).toBe(3_000);
+  });
+
+  test("an error that arrives during advance waits until the test awaits the reply", async () => {
+    const node = await probe(serveWork);
+    const reply = node.request("c1", work, { ms: 100, fails: true });
+    await node.world.advance(1_000);
+    expect(node.world.now).toBe(1_000);
+    await expect(reply).rejects.toMatchObject({ code: 14 });
+  });
+
+  test("a client without a timeout gives up when nothing is left to happen", async () => {
+    const node = await probe(serveWork, { node: { clientTimeoutMs: Number.POSITIVE_INFINITY } });
+    const reply = node.request("c1", work, { ms: 100 });
+    node.crash();
+    await expect(reply).rejects.toThrow("did not reply");
+    expect(node.world.now).toBeLessThanOrEqual(100);
+  });
 });
