@@ -7,6 +7,7 @@ import {
   message,
   type Node,
   narrowValues,
+  txnRwRegister,
 } from "@gossip-glomers/protocol";
 import { runNode, runServer } from "@gossip-glomers/protocol/stdio";
 import type { TestNode } from "@gossip-glomers/protocol/testing";
@@ -73,6 +74,19 @@ node.send("n1", vote, { term: "1" });
 // @ts-expect-error { ok: boolean; }
 node.on(vote, () => ({}));
 
+declare const committed: Record<string, number>;
+const entry = message<{ value: number }>("entry");
+// @ts-expect-error this reply has no fields
+node.on(entry, ({ value }) => Object.assign(committed, { a: value }));
+// @ts-expect-error this reply has no fields
+node.serve({ entry }, { entry: async ({ value }) => String(value) });
+// @ts-expect-error this reply has no fields
+node.on(message("note", { request: z.object({}) }), () => [...seen]);
+// @ts-expect-error broadcast_ok has no field
+node.on(broadcast.broadcast, () => Object.assign(committed, { a: 1 }));
+// @ts-expect-error Type 'number' is not assignable
+node.on(message<object, { total: number }>("sum"), () => seen.size);
+
 declare const tested: TestNode;
 // @ts-expect-error 'mesage' does not exist
 void tested.request("c1", broadcast.broadcast, { mesage: 7 });
@@ -109,6 +123,9 @@ node.send("n1", numbers.broadcast, { message: "7" });
 node.on(numbers.read, () => ({ messages: [...names] }));
 // @ts-expect-error read_ok has no field 'count'
 node.on(numbers.read, () => ({ messages: [7], count: 1 }));
+const registers = narrowValues(txnRwRegister, (value) => typeof value === "number");
+// @ts-expect-error is not assignable
+node.on(registers.txn, () => ({ txn: [["r", 1, "7"]] }));
 // @ts-expect-error ValuedContract
 narrowValues(gCounter, (value) => typeof value === "number");
 // @ts-expect-error must be a type predicate
