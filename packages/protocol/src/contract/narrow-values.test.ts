@@ -1,5 +1,12 @@
 import { expect, test } from "vitest";
-import { broadcast, gSet, kafka, linKvWorkload } from "../generated/contracts.ts";
+import {
+  broadcast,
+  gSet,
+  kafka,
+  linKvWorkload,
+  txnListAppend,
+  txnRwRegister,
+} from "../generated/contracts.ts";
 import type { Json } from "../message.ts";
 import { probe } from "../testing/probe.ts";
 import { narrowValues } from "./narrow-values.ts";
@@ -9,6 +16,8 @@ const isNumber = (value: Json): value is number => typeof value === "number";
 const numbers = narrowValues(broadcast, isNumber);
 const elements = narrowValues(gSet, isNumber);
 const logs = narrowValues(kafka, isNumber);
+const registers = narrowValues(txnRwRegister, isNumber);
+const lists = narrowValues(txnListAppend, isNumber);
 
 test("a handler gets only values of its type, and other requests get error 12", async () => {
   const seen = new Set<number>();
@@ -35,6 +44,10 @@ test.each([
   [logs.send, { key: 1, msg: 1 }, "/key"],
   [logs.send, { key: "k", msg: 1, message: "an additional field" }, undefined],
   [numbers.read, { message: "an additional field" }, undefined],
+  [registers.txn, { txn: [["r", "any key", null]] }, undefined],
+  [registers.txn, { txn: [["w", 1, 7]] }, undefined],
+  [registers.txn, { txn: [["w", 1, null]] }, "/txn/0/2"],
+  [lists.txn, { txn: [["append", 1, [7]]] }, "/txn/0/2"],
 ])("the check of request %# finds only its invalid field", ({ type, checkRequest }, payload, path) => {
   expect(checkRequest?.({ type, msg_id: 1, ...payload })?.path).toBe(path);
 });
@@ -47,6 +60,11 @@ test.each([
   [elements.read, { value: [true] }, "/value/0"],
   [logs.poll, { msgs: { a: [[0, 7]], b: null } }, undefined],
   [logs.poll, { msgs: { a: [[0, 7]], "b/c": [[0, "7"]] } }, "/msgs/b~1c/0/1"],
+  [registers.txn, { txn: null }, undefined],
+  [registers.txn, { txn: [["r", 1, 7]] }, undefined],
+  [registers.txn, { txn: [["r", 1, [7]]] }, "/txn/0/2"],
+  [lists.txn, { txn: [["r", 1, [7]]] }, undefined],
+  [lists.txn, { txn: [["r", 1, [7, "8"]]] }, "/txn/0/2"],
 ])("the check of reply %# finds only its invalid field", ({ replyType, checkReply }, payload, path) => {
   expect(checkReply?.({ type: replyType, in_reply_to: 1, ...payload })?.path).toBe(path);
 });

@@ -1,5 +1,16 @@
 /** The code that a TypeScript user writes first. All of it must compile. */
-import { broadcast, gSet, type Json, kafka, type Node, narrowValues } from "@gossip-glomers/protocol";
+import {
+  broadcast,
+  gSet,
+  type Json,
+  kafka,
+  message,
+  type Node,
+  narrowKeys,
+  narrowValues,
+  txnListAppend,
+  txnRwRegister,
+} from "@gossip-glomers/protocol";
 import { runNode, runServer } from "@gossip-glomers/protocol/stdio";
 import type { TestNode } from "@gossip-glomers/protocol/testing";
 
@@ -40,6 +51,41 @@ export function serveLog(node: Node): void {
       list_committed_offsets: ({ keys }) => ({ offsets: Object.fromEntries(keys.map((key) => [key, 0])) }),
     },
   );
+}
+
+const isNumber = (value: Json): value is number => typeof value === "number";
+
+export function serveRegisters(node: Node): void {
+  const registers = new Map<number, number>();
+  node.serve(narrowValues(narrowKeys(txnRwRegister, isNumber), isNumber), {
+    txn: ({ txn }) => ({
+      txn: txn.map(([f, key, value]) => {
+        if (f === "r") return [f, key, registers.get(key) ?? null];
+        registers.set(key, value);
+        return [f, key, value];
+      }),
+    }),
+  });
+}
+
+export function serveLists(node: Node): void {
+  const lists = new Map<number, number[]>();
+  node.serve(narrowKeys(narrowValues(txnListAppend, isNumber), isNumber), {
+    txn: ({ txn }) => ({
+      txn: txn.map(([f, key, value]) => {
+        if (f === "r") return [f, key, lists.get(key) ?? null];
+        lists.set(key, [...(lists.get(key) ?? []), value]);
+        return [f, key, value];
+      }),
+    }),
+  });
+}
+
+export function writeOneLineHandlers(node: Node, list: Json[], set: Set<Json>): void {
+  node.on(gSet.add, ({ element }) => list.push(element));
+  node.on(broadcast.broadcast, async (request) => set.delete(request.message));
+  node.on(message<{ value: number }>("entry"), ({ value }) => list.push(value));
+  node.on(message("parse"), () => JSON.parse("{}"));
 }
 
 type Point = { readonly x: number };
