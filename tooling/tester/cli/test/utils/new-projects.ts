@@ -12,7 +12,8 @@ export const RECENT_METHODS = `
 Promise.withResolvers();
 new Set([1]).difference(new Set([2]));
 new Map().getOrInsert(1, 2);
-export const callbacks: VoidFunction[] = [];
+// @ts-expect-error A browser's globals do not exist in a node.
+export const readOrigin = () => origin;
 `;
 
 /** Returns the path of the project. */
