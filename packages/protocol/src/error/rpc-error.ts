@@ -61,7 +61,7 @@ export class RpcError extends Error {
   readonly code: number;
   /** The name of the code, or `unknown`. */
   readonly codeName: ErrorName;
-  /** Whether the operation is guaranteed not to have happened. */
+  /** Whether this copy of the request is guaranteed to have had no effect. A duplicate may have had one. */
   readonly definite: boolean;
   /** An optional description for humans. */
   readonly text: string | undefined;
@@ -226,6 +226,9 @@ export function isRpcError(value: unknown, code?: unknown, array?: unknown): boo
  *
  * Otherwise, a definite error that escapes a handler reaches the client as error 13, which is indefinite. Use
  * this function only if the failed call was the handler's first attempt to change anything, as in a proxy.
+ *
+ * The error covers only the copy of the request that caused it. If the network can duplicate messages, another copy
+ * may take effect. Then forward a write's error only if the receiver gives every copy the same reply.
  *
  * @example
  * ```ts

@@ -66,3 +66,24 @@ test("the clock, timers and randomness work, and follow the seed", async () => {
     expect((await recordTrace()) === first, form).toBe(true);
   }
 });
+
+test("a node replies after 6 s if the run's clients wait longer", async () => {
+  const project = createBothForms("repliesAfterSixSeconds");
+  for (const form of FORMS) {
+    // The clients of lin-kv wait for ten times the latency.
+    const args = `test -w lin-kv --module ${form} --node-count 1 --latency 700 --no-final-phase --json`;
+    await glomers(project, ...args.split(" "), "--at", "0s n0 read [1 nil]");
+    expect(readStoredText(join(project, "store/latest/history.edn")), form).toContain(":key-does-not-exist");
+  }
+});
+
+test("with --maelstrom-compat, a restarted node does not reply to a client that has timed out", async () => {
+  const project = createBothForms("echoes");
+  for (const form of FORMS) {
+    const args = `test -w echo --module ${form} --node-count 1 --time-limit 12 --rate 2 --seed 1 --maelstrom-compat`;
+    await glomers(project, ...args.split(" "), "--at", "1-8s kill n0");
+    const history = readStoredText(join(project, "store/latest/history.edn"));
+    const outcomes = history.match(/:type :(ok|info), :process \d+/g)?.join("\n");
+    expect(outcomes, form).toMatch(/:info.*:ok/s);
+  }
+});

@@ -32,6 +32,7 @@ export {
   MAX_INSTANT_IMMEDIATES,
   type Timers,
 } from "./host/in-process/timers.ts";
+export { buildLibraryEnv, type LibrarySettings } from "./host/library-settings.ts";
 export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
 export { LineSplitter } from "./host/process/line-splitter.ts";
 export { DEFAULT_RATE_LIMIT, RateLimiter } from "./host/process/rate-limiter.ts";

@@ -18,6 +18,7 @@ export {
 export { GLOBAL_KINDS } from "./host/in-process/node-apis.ts";
 export { simulatedGlobals } from "./host/in-process/simulated-globals.ts";
 export { simulatedModules } from "./host/in-process/simulated-modules.ts";
+export type { LibrarySettings } from "./host/library-settings.ts";
 export { parseOutputLine } from "./host/node-output.ts";
 export { type BaselineSend, listBaselineSends } from "./network/baseline.ts";
 export type { Delays, Envelope, MessageScheduler } from "./network/message.ts";
