@@ -24,6 +24,19 @@ export function server(node) {
   });
 }`;
 
+/** Sends the same ID each time, which shows the lengths of a key from a file and of its first flag's value. */
+const FILE_READING_SERVER = `
+import { readFileSync } from "node:fs";
+export const options = { "api-key": { type: "string" }, token: { type: "string" } };
+export const createServer = (values) => (node) => {
+  const generate = { type: "generate", replyType: "generate_ok", checkRequest: null, checkReply: null };
+  node.on(generate, () => {
+    const key = readFileSync("keys.txt", "utf8");
+    const id = "id-of-length-" + key.length + "-" + values.token.length;
+    return { id };
+  });
+};`;
+
 /** Loads `.env` as python-dotenv does, and changes the case of each echo. */
 const PYTHON_NODE = `
 import json, os, sys
@@ -77,6 +90,22 @@ test("a listing names the variable instead of showing its value", async () => {
   expect(out).toContain('"$API_TOKEN"');
   expect(out).not.toContain("7f3a91");
   expect(listLeakingFiles(folder)).toEqual([]);
+});
+
+test("a report hides a key from any file, and a flag's credential, but shows an ID that was sent", async () => {
+  const folder = createProject();
+  writeFileSync(join(folder, "node.mjs"), FILE_READING_SERVER);
+  writeFileSync(join(folder, "keys.txt"), "made-up-key-7f3a91");
+  const entry = { module: "node.mjs", args: ["--api-key", "pass-7f3a91"] };
+  writeFileSync(join(folder, "glomers.json"), JSON.stringify({ parts: { 2: entry } }));
+  const test = TEST.filter((word) => word !== "--module" && word !== "node.mjs");
+  const { code, out } = await glomersInChild({}, folder, ...test, "--", "--token=flag-7f3a91");
+  expect(code).toBe(exitCode.failed);
+  expect(out).not.toContain("7f3a91");
+  const listing = readFileSync(join(folder, "store/latest/code.json"), "utf8");
+  expect(listing).toContain("<hidden>");
+  expect(listing).toContain("id-of-length-18-11");
+  expect(listLeakingFiles(join(folder, "store"))).toEqual([]);
 });
 
 test.each([

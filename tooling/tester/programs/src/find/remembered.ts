@@ -12,6 +12,7 @@ import type { Subject } from "@gossip-glomers/engine";
 import { writeAtomically } from "@gossip-glomers/trace/file-system";
 import { hideSecrets } from "@gossip-glomers/trace/store";
 import type { Place } from "../place.ts";
+import { hideSubjectSecrets } from "./hide-subject-secrets.ts";
 import { isInOurSolution } from "./our-solutions.ts";
 
 export interface RememberedProgram {
@@ -28,25 +29,8 @@ export interface RememberedProgram {
 export function listRememberedPrograms(place: Place): readonly RememberedProgram[] {
   return readRecord(place).map((entry) => ({
     ...entry,
-    subject: hideSubjectSecrets(entry.subject, place),
+    subject: hideSubjectSecrets(entry.subject, (args) => hideSecrets(args, place.env)),
   }));
-}
-
-function hideSubjectSecrets(subject: Subject, place: Place): Subject {
-  const hide = (flag: string, value: string): string => hideSecrets([flag, value], place.env)[1] ?? value;
-  const { kind, file, args, build, env } = subject;
-  // Start with the variables, because their credentials may also occur in the other settings.
-  const variables = Object.entries(env ?? {}).map(([name, value]) => [
-    name,
-    hide("--env", `${name}=${value}`).slice(`${name}=`.length),
-  ]);
-  return {
-    ...subject,
-    file: hide(`--${kind}`, file),
-    args: args.map((word) => hide("--", word)),
-    ...(build !== undefined && { build: hide("--build", build) }),
-    ...(env !== undefined && { env: Object.fromEntries(variables) }),
-  };
 }
 
 /**

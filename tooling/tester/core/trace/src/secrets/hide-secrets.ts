@@ -6,12 +6,29 @@
  */
 import { existsSync } from "node:fs";
 import { listSecrets, mayBeSecret } from "./list-secrets.ts";
-import { isShellName, replaceSecrets, type Secret, toReference } from "./references.ts";
+import {
+  isShellName,
+  MIN_DISTINCTIVE_LENGTH,
+  replaceSecrets,
+  type Secret,
+  toReference,
+} from "./references.ts";
+import { hasToken } from "./tokens.ts";
 
 const CREDENTIAL_NAME = /secret|token|password|credential|(api|access|private)_?key|_(key|pass)$/i;
 
-/** A typed value of this length does not equal a variable's by chance, whatever that variable is named. */
-const MIN_DISTINCTIVE_LENGTH = 16;
+/** Matches the variable of a flag that takes a credential, unlike `--token-ring` or `--counter-key`. */
+const CREDENTIAL_FLAG_NAME = /(secret|token|password|credentials?|(api|access|private|secret)_?key|_pass)$/i;
+
+/** Matches a flag at the start of an argument, with its `=` if it has one, and captures its name. */
+const FLAG = /^--?([a-z][\w.-]*)(?:=|$)/i;
+
+/**
+ * Matches a flag's value in a command line, and captures the flag's name. The value ends at its closing quote, or
+ * without quotes at a space. The next flag is not a value.
+ */
+const FLAG_VALUE =
+  /(?<=(?:^|[\s'"])--?([a-z][\w.-]*)(?:=|\s+(?!-))['"]?)(?:(?<=')[^']+|(?<=")[^"]+|[^\s'";&|]+)/gi;
 
 /** Matches the value in a command line such as `env NAME=value node a.js`, and captures the name. */
 const ASSIGNED_VALUE = /(?<=(?:^|[\s'"])(\w+)=['"]?)[^\s'";&|]+/g;
@@ -36,9 +53,30 @@ export function hideSecrets(
   env: NodeJS.ProcessEnv,
   namePrefix = "",
 ): readonly string[] {
+  const hidden = hideCredentials(referToVariables(args, env), env, namePrefix);
+  // A typed credential may also occur in another argument.
+  return referToVariables(hidden, env);
+}
+
+/**
+ * Like `hideSecrets`, but hides only the values that the arguments themselves mark as credentials: by the name of a
+ * variable or a flag, or as the password of a URL.
+ */
+export function hideCredentials(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  namePrefix: string,
+): readonly string[] {
   function hideValue(value: string, name: string): string {
     const isCredential = isShellName(name) && CREDENTIAL_NAME.test(name) && mayBeSecret(value);
     return isCredential && !EXPANSION.test(value) ? defineVariable(env, namePrefix + name, value) : value;
+  }
+
+  function hideFlagValue(value: string, flag: string): string {
+    const name = flag.replace(/\W/g, "_").toUpperCase();
+    // Another flag's value may be a command line, as in `sh -c '…'`.
+    if (!isCredentialFlag(name, value)) return value.replace(FLAG_VALUE, hideFlagValue);
+    return EXPANSION.test(value) ? value : defineVariable(env, namePrefix + name, value);
   }
 
   function hidePassword(password: string, user: string, host: string): string {
@@ -47,11 +85,41 @@ export function hideSecrets(
     return defineVariable(env, namePrefix + name, password);
   }
 
-  const hidden = mapProgramSettings(referToVariables(args, env), (text, name) =>
-    hideValue(text, name).replace(ASSIGNED_VALUE, hideValue).replace(URL_PASSWORD, hidePassword),
+  return mapProgramSettings(mapFlagValues(args, hideFlagValue), (text, name) =>
+    hideValue(text, name)
+      .replace(FLAG_VALUE, hideFlagValue)
+      .replace(ASSIGNED_VALUE, hideValue)
+      .replace(URL_PASSWORD, hidePassword),
   );
-  // A typed credential may also occur in another argument.
-  return referToVariables(hidden, env);
+}
+
+/** If a flag's name only resembles a credential's, as `--stripe-key` does, its value decides. */
+function isCredentialFlag(name: string, value: string): boolean {
+  // The underscore lets `--key` and `--pass` match like `--db-key` and `--db-pass`.
+  const suffix = `_${name}`;
+  const isCredential = CREDENTIAL_FLAG_NAME.test(suffix) || (CREDENTIAL_NAME.test(suffix) && hasToken(value));
+  // An existing file may be the script that follows a flag without a value.
+  return isCredential && mayBeSecret(value) && !existsSync(value);
+}
+
+/** Rewrites the value of each flag after `--`, in the forms `--flag=value` and `--flag value`. */
+function mapFlagValues(
+  args: readonly string[],
+  rewrite: (value: string, flag: string) => string,
+): readonly string[] {
+  const terminator = findTerminator(args);
+  return args.map((word, index) => {
+    if (index <= terminator) return word;
+    const [prefix, flag] = FLAG.exec(word) ?? [];
+    if (prefix !== undefined && flag !== undefined) return prefix + rewrite(word.slice(prefix.length), flag);
+    const previous = args[index - 1] ?? "";
+    const previousFlag = previous.includes("=") ? undefined : FLAG.exec(previous)?.[1];
+    return previousFlag === undefined ? word : rewrite(word, previousFlag);
+  });
+}
+
+function findTerminator(args: readonly string[]): number {
+  return args.includes("--") ? args.indexOf("--") : args.length;
 }
 
 function referToVariables(args: readonly string[], env: NodeJS.ProcessEnv): readonly string[] {
@@ -103,7 +171,7 @@ function mapProgramSettings(
   args: readonly string[],
   rewrite: (text: string, name: string, isCommand: boolean) => string,
 ): readonly string[] {
-  const terminator = args.includes("--") ? args.indexOf("--") : args.length;
+  const terminator = findTerminator(args);
   return args.map((word, index) => {
     if (index > terminator) return rewrite(word, "", false);
     // An option has the form `--flag=value` or `--flag value`.

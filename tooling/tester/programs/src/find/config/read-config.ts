@@ -5,19 +5,33 @@ import { join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";
 import { listEntries } from "@gossip-glomers/host/files/project-files";
 import { decodeText, InvalidTextError } from "@gossip-glomers/trace";
-import { CONFIG_FILE, type Config } from "./config.ts";
+import { hideCredentials } from "@gossip-glomers/trace/store";
+import { hideSubjectSecrets } from "../hide-subject-secrets.ts";
+import { CONFIG_FILE, type Config, type ConfigEntry } from "./config.ts";
 import { parseConfig } from "./parse-config.ts";
 
 /** Matches misnamed config files. For example, Notepad appends `.txt`, and Windows ignores case. */
 const NEAR_NAME = /^glomers\.json(c|5|\.txt)?$/i;
 
+/** Starts the variables for the file's credentials. All nodes inherit them, so they must not be named like a node's own. */
+const VARIABLE_PREFIX = "CONFIG_";
+
 /**
- * Returns null if the folder has no config.
+ * Returns null if the folder has no config. Replaces credentials with references, because reports contain the entries.
  *
  * @throws {OptionError} if the file is unreadable or invalid
  */
 export function readConfig(directory: string): Config | null {
-  return parseConfig(readConfigText(directory));
+  const config = parseConfig(readConfigText(directory));
+  if (config === null) return null;
+  const parts = new Map<string, ConfigEntry>();
+  for (const [key, entry] of config.parts) {
+    const options = hideSubjectSecrets(entry.options, (args) =>
+      hideCredentials(args, process.env, VARIABLE_PREFIX),
+    );
+    parts.set(key, { ...entry, options });
+  }
+  return { ...config, parts };
 }
 
 /** Returns the text without a byte order mark. It is empty if there is no file. */
