@@ -88,6 +88,34 @@ test("new values for a service do not hide a storm between the nodes", () => {
   expect(isStopped({ destOf, valueOfMessage: (index) => (isWrite(index) ? index : 1) })).toBe(true);
 });
 
+/** n0 repeats a message to each destination without a pause, while a fault applies. */
+function isStoppedDuring(applyFault: (network: SimulatedNetwork) => void, dests: readonly string[]): boolean {
+  const limit = new StormLimit({ nodeCount: 3, latencyMs: 1, isRealTime: false });
+  const clock = new VirtualClock();
+  const latency = { distribution: "constant", mean: 1 } as const;
+  const network = new SimulatedNetwork({ clock, latency, random: Random.fromSeed(1), trace: limit });
+  const nodes = ["n0", "n1", "n2"];
+  for (const node of nodes) network.attach(node, () => {});
+  limit.attach({ clock, network, nodes });
+  applyFault(network);
+  let id = 0;
+  for (let at = 0; id < 12_000; at += 1e5) {
+    for (const dest of dests)
+      limit.write({ kind: "send", at, id: id++, src: "n0", dest, body: { type: "add" } });
+  }
+  return limit.signal.aborted;
+}
+
+test.each<[string, (network: SimulatedNetwork) => void]>([
+  ["a partition", (network) => network.block("n1", ["n0"])],
+  ["a one-way cut", (network) => network.block("n1", ["n0"], "one-way")],
+  ["a lossy link", (network) => network.setLinkFaults([["n0", "n1", 0, 0]])],
+  ["a kill", (network) => network.takeDown("n1")],
+])("retries that %s drops are no storm, and hide no storm on another link", (_, applyFault) => {
+  expect(isStoppedDuring(applyFault, ["n1"])).toBe(false);
+  expect(isStoppedDuring(applyFault, ["n1", "n2"])).toBe(true);
+});
+
 /** n0 and n1 forward one request to each other. Every hundredth hop, n0 is 10 ms late. */
 function isForwardingStopped(preemptedNode: string | null): boolean {
   const limit = new StormLimit({ nodeCount: 3, latencyMs: 1, isRealTime: false });

@@ -11,7 +11,9 @@
  * in real time, because the trace would fill the memory.
  *
  * Resending on a timer has pauses too, so it forms no burst. `limitResending` stops it before the run moves to
- * real time, where it would only reach the limit on total traffic.
+ * real time, where it would only reach the limit on total traffic. During a partition, so many retries may wait
+ * that their timers leave no pause. But a message that the network drops triggers nothing, so it is no part of a
+ * burst.
  *
  * A correct node may also repeat messages while it waits for a lock. polls.ts recognises such polling.
  * crash-loops.ts handles nodes that wait for a handler that always throws.
@@ -119,12 +121,15 @@ export class StormLimit extends RunMonitor {
   readonly #latencyMs: number;
   #gate: RepeatGate | null = null;
   #host: Simulation["host"];
+  #network: Simulation["network"] | undefined;
   /** The longest gap within a burst. */
   readonly #maxGap: Nanoseconds;
   /** How many of the preceding repeats a new message cancels. */
   readonly #repeatsPerNewMessage: number;
   #operations = 0;
   #messages = 0;
+  /** How many of `#messages` were sent on a route that was down. */
+  #droppedMessages = 0;
   /** The messages between nodes, in the whole run, that are not replies. */
   #requests = 0;
   /**
@@ -184,7 +189,7 @@ export class StormLimit extends RunMonitor {
 
   /** Whether the repeats so far suggest a storm that has not yet been stopped. */
   get isStormRising(): boolean {
-    return this.#isBurstOverLimit || this.#circulating > this.#messages / 2;
+    return this.#isBurstOverLimit || this.#circulating > (this.#messages - this.#droppedMessages) / 2;
   }
 
   /** Whether the circulation experiment held back messages. */
@@ -197,6 +202,7 @@ export class StormLimit extends RunMonitor {
    */
   attach({ clock, network, nodes, host }: Simulation): void {
     this.#host = host;
+    this.#network = network;
     if (!this.#isRealTime) {
       this.#crashLoops.attach({ clock, network });
       return;
@@ -232,6 +238,7 @@ export class StormLimit extends RunMonitor {
     this.#messages += 1;
     if (!isReply(event)) this.#requests += 1;
     if (this.#isRealTime) this.#limitSize(event);
+    else if (this.#network?.isRouteDown(event) === true) this.#droppedMessages += 1;
     else this.#limitRepeats(event);
   }
 

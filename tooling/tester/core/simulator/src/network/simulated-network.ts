@@ -263,6 +263,12 @@ export class SimulatedNetwork {
     return this.#mailboxes.get(address)?.hasDueMessage === true;
   }
 
+  /** Whether a fault currently drops every message on this route. */
+  isRouteDown({ src, dest }: Route): boolean {
+    if (this.#down.has(dest) || this.#findBlockCause(src, dest) !== undefined) return true;
+    return this.#linkFaults.some(([from, to, , copies]) => from === src && to === dest && copies === 0);
+  }
+
   /**
    * Sends a message and returns its id.
    * @param source - the line that sent it, for the trace
@@ -425,14 +431,17 @@ export class SimulatedNetwork {
   }
 
   #dropIfBlocked(message: Envelope): boolean {
-    const { src, dest } = message;
-    // If both causes apply, the trace names the first. The message is dropped either way.
+    const cause = this.#findBlockCause(message.src, message.dest);
+    if (cause !== undefined) this.#drop(message, cause);
+    return cause !== undefined;
+  }
+
+  /** If both causes apply, returns the first. */
+  #findBlockCause(src: string, dest: string): BlockCause | undefined {
     for (const cause of BLOCK_CAUSES) {
-      if (this.#blockedLinks[cause].get(dest)?.has(src) !== true) continue;
-      this.#drop(message, cause);
-      return true;
+      if (this.#blockedLinks[cause].get(dest)?.has(src) === true) return cause;
     }
-    return false;
+    return undefined;
   }
 
   #drop({ id }: Envelope, reason: DropReason): void {
