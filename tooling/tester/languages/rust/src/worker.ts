@@ -12,6 +12,7 @@ import { ProtocolError, readString } from "@gossip-glomers/host/process/protocol
 import { ServerPool } from "@gossip-glomers/host/process/server-pool";
 import { SharedCore } from "@gossip-glomers/host/process/shared-core";
 import type { Recorder } from "@gossip-glomers/host/record/recorder";
+import type { SimulatedSystem } from "@gossip-glomers/host/simulation/simulated-process";
 import type { RustProgram } from "./program.ts";
 import { FrameTable } from "./record/frames.ts";
 import { RustInstrumentation } from "./record/instrumentation.ts";
@@ -38,7 +39,7 @@ export function loadProgram(program: RustProgram): LoadedProgram {
   function prepareNodes({ preemptMs }: TestOptions, detail: Detail, recorder?: Recorder): CreateNodes {
     const chooseIdentity = createIdentities();
     const core = new SharedCore(getSideServer);
-    return asProcesses((system) => {
+    function createProcess(system: SimulatedSystem, onStep: (node: string) => void): LockstepProcess {
       const server = servers.get(detail, () => describeServer(program, detail));
       const identity = chooseIdentity(system);
       const instrumentation = new RustInstrumentation(system, {
@@ -47,10 +48,12 @@ export function loadProgram(program: RustProgram): LoadedProgram {
         statements,
         maxPauseMs: preemptMs ?? 0,
         recorder,
+        countStep: () => onStep(system.node),
       });
       const fork = () => server.fork(identity);
       return new LockstepProcess(system, { fork, instrumentation, directory, core });
-    });
+    }
+    return (onStep) => asProcesses((system) => createProcess(system, onStep))(onStep);
   }
 
   return {

@@ -14,6 +14,7 @@ import { hasHooks } from "../src/build/examine-executable.ts";
 import { compileShim, prepareHooks } from "../src/build/prepare-shim.ts";
 import { findToolchain } from "../src/build/toolchain.ts";
 import type { RustProgram } from "../src/program.ts";
+import { RUST } from "../src/runtime.ts";
 import { loadProgram } from "../src/worker.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
@@ -79,6 +80,23 @@ function describeFixture(executable: string, root: string, shim: string): RustPr
     root,
     sources: new Map(paths.map((path) => [path, readSource(path, root)])),
   };
+}
+
+/** Runs the program once under Rust's budget, as `challenges` does. */
+export function runWithBudget(program: RustProgram, ...args: string[]): Promise<RunOutcome> {
+  const loaded = loadProgram({ ...program, args });
+  onTestFinished(() => loaded.close?.());
+  const options = parseTestArguments([...TEST.split(" "), "--rate", "20", "--module", program.root]);
+  let steps = 0;
+  const { environment } = loaded.prepareRun(options, true)(() => (steps += 1));
+  return runAndJudge({
+    options,
+    seed: 1,
+    again: "",
+    environment,
+    budget: RUST.budget,
+    countSteps: () => steps,
+  });
 }
 
 /** Loads the program, with a fork server of its own, until the current test ends. */

@@ -12,7 +12,7 @@ import { useTempDirectories } from "@gossip-glomers/host/testing/temp-directorie
 import { traceLine } from "@gossip-glomers/trace";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { RustProgram } from "../src/program.ts";
-import { buildCrates, canTestRust, compileFixture, load, type Run } from "./run-rust.ts";
+import { buildCrates, canTestRust, compileFixture, load, type Run, runWithBudget } from "./run-rust.ts";
 
 const BUILD_TIMEOUT_MS = 600_000;
 
@@ -190,7 +190,7 @@ describe.runIf(canTestRust)("a Rust program", () => {
   test.each(["handoff", "rounds"])(
     "passes with a warning beside a loop that may work (%s)",
     async (variant) => {
-      const outcome = await load(threads, "loop", variant)("--rate 20");
+      const outcome = await runWithBudget(threads, "loop", variant);
       expect(outcome).toMatchObject({ judged: { valid: true } });
       expect(listTrace(outcome).join()).toContain("polls at full speed");
     },
@@ -222,6 +222,12 @@ describe.runIf(canTestRust)("a Rust program", () => {
       ["rdtsc", "crashed in native code"],
     ])("if it bypasses the shim (%s)", async (variant, reason) => {
       expectUnsupported(await load(threads, "unsupported", variant)(), reason);
+    });
+
+    test("if a spinning thread makes virtual time slower than real time", async () => {
+      const reason = expect.stringContaining("n0 polls at full speed at loops.rs:");
+      const outcome = await runWithBudget(threads, "loop", "text");
+      expect(outcome).toMatchObject({ isNodesFault: false, realTimeNeed: { cause: "budget", reason } });
     });
 
     test("for a timeout while its work is slowed as if it polled", async () => {

@@ -34,7 +34,7 @@ export interface SimulationBudget {
   readonly megabytes: number;
   /**
    * The maximum timer wake-ups per second, across all nodes. Set only for runtimes where timers are expensive
-   * to simulate.
+   * to simulate. A runtime may count the work of a spinning thread as wake-ups too.
    */
   readonly timersPerSecond?: number;
 }
@@ -90,6 +90,8 @@ export class BudgetMeter {
   readonly #trafficBySecond = new Map<number, Traffic>();
   #endedIntervals = 0;
   #serverMessages = 0;
+  /** A sentence about the first thread that virtual time has slowed down. Such a thread takes many steps. */
+  #slowedThread: string | null = null;
 
   constructor(budget: SimulationBudget, length: RunLength) {
     const share = Math.min(1, (length.timeLimitSeconds + REAL_RECOVERY_SECONDS) / BUDGET_SECONDS);
@@ -108,6 +110,8 @@ export class BudgetMeter {
    */
   record(event: TraceEvent): string | null {
     if (event.kind === "drop") this.#getTrafficAt(event.at).drops += 1;
+    if (event.kind === "fault" && event.fault.fault === "unsupported")
+      this.#slowedThread ??= `${event.node} ${event.fault.action}.`;
     if (event.kind !== "send") return null;
     const endedIntervals = Math.floor(event.at / this.#intervalNs);
     const now = (endedIntervals * this.#intervalNs) / seconds(1);
@@ -216,7 +220,8 @@ export class BudgetMeter {
     const timers = (this.#length.countSteps?.() ?? 0) - this.#total.messages;
     const rate = timers / now;
     if (rate <= limit) return null;
-    return `Beyond one step for each message, the nodes take ${format(rate)} steps a second, and virtual time is faster only up to ${format(limit)}.`;
+    const excess = `Beyond one step for each message, the nodes take ${format(rate)} steps a second, and virtual time is faster only up to ${format(limit)}.`;
+    return this.#slowedThread === null ? excess : `${this.#slowedThread} ${excess}`;
   }
 }
 

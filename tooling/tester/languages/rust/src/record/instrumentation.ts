@@ -7,6 +7,7 @@
  *     ran THREAD                   the effects that follow are this thread's
  *     read                         it has read from stdin
  *     pause MS, resume STACK       it is preempted; it goes on
+ *     spun CALLS                   it is slowed down again, after this many calls of the shim
  *     inspecting, inspected        between these, the run is over, and each thread reports:
  *     blocked STACK TIMED          where it waits, and 1 if it has a deadline
  *
@@ -38,12 +39,20 @@ import { findBlockedThreads, type Waiter } from "./waits.ts";
  */
 const SITE_COUNT = 300;
 
+/**
+ * About this many calls of the shim take as long as one step, in which the simulator wakes a node. The budget's
+ * `timersPerSecond` can then limit a spinning thread too.
+ */
+const CALLS_PER_STEP = 128;
+
 export interface InstrumentationOptions {
   readonly frames: FrameTable;
   readonly reader: SourceReader;
   readonly statements: StatementTable;
   readonly maxPauseMs: number;
   readonly recorder: Recorder | undefined;
+  /** Counts a step of the node against the run's budget. */
+  readonly countStep: () => void;
 }
 
 export class RustInstrumentation implements ProcessInstrumentation {
@@ -53,6 +62,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
   readonly #statements: StatementTable;
   readonly #pauses: Pauses;
   readonly #recorder: ProcessRecorder | undefined;
+  readonly #countStep: () => void;
   readonly #threads = new Threads();
   readonly #stacks = new Map<number, Stack>();
   #running = 0;
@@ -65,7 +75,8 @@ export class RustInstrumentation implements ProcessInstrumentation {
   #hasTimer = false;
 
   constructor(system: SimulatedSystem, options: InstrumentationOptions) {
-    const { frames, reader, statements, maxPauseMs, recorder } = options;
+    const { frames, reader, statements, maxPauseMs, recorder, countStep } = options;
+    this.#countStep = countStep;
     this.#system = system;
     this.#frames = frames;
     this.#senders = new Senders(reader);
@@ -139,6 +150,10 @@ export class RustInstrumentation implements ProcessInstrumentation {
       case "resume":
         this.#reportPause(this.#readStack(effect, 1));
         this.#recorder?.endPause(this.#running);
+        break;
+      case "spun":
+        for (let calls = readNumber(effect, 1); calls >= CALLS_PER_STEP; calls -= CALLS_PER_STEP)
+          this.#countStep();
         break;
       case "inspecting":
         this.#waiters = [];

@@ -7,6 +7,7 @@
 use crate::clocks::{Clock, Nanoseconds, Timeout, NS_PER_MS};
 use crate::idling::Check;
 use crate::node::{self, Node};
+use crate::protocol::Item;
 use crate::scheduler::Event;
 use crate::{turns, unsupported};
 
@@ -66,6 +67,8 @@ enum Nap {
 pub struct Effort {
     spent: u32,
     steps: u64,
+    /// The value of `steps` when the thread was last exhausted.
+    steps_at_last_nap: Option<u64>,
     atomics: u64,
     check: Option<Check>,
     has_stopped_clock: bool,
@@ -165,6 +168,11 @@ fn nap_when_exhausted() {
         let diverges = nap == DIVERGENT_NAP_NS && !is_excused;
         thread.effort.spent = FREE_EFFORT - EFFORT_BETWEEN_NAPS;
         thread.effort.last_nap = nap;
+        // The simulator counts these steps against its budget, because a loop can make it slower than real time.
+        let steps = thread.effort.steps;
+        if let Some(earlier_steps) = thread.effort.steps_at_last_nap.replace(steps) {
+            node.effects.add("spun", &[Item::Number((steps - earlier_steps) as i64)]);
+        }
         (nap, diverges)
     });
     if diverges {
