@@ -134,6 +134,11 @@ it.each([
   expectRefusal(createProject({}), [...args, "-w", "echo", "--bin", fixture("echo.py")], "virtual time"),
 );
 
+it("recommends only languages with a simulated disk for power losses", () => {
+  const args = ["test", "--faults", "power-loss", "-w", "echo", "--bin", fixture("echo.py")];
+  return expectRefusal(createProject({}), args, "a program in Go, JavaScript or TypeScript.");
+});
+
 it.each([
   ["open", "no run"],
   ["shrink 17", "There is no folder 17 and no run with this seed"],

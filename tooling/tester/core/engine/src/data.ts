@@ -15,6 +15,7 @@ export * from "./options/parsers.ts";
 export * from "./options/read-options.ts";
 export type { Subject, TestOptions } from "./options/resolved-options.ts";
 export * from "./options/test-options.ts";
+export { assertFaultsPossibleInRealTime } from "./options/virtual-time-features.ts";
 export * from "./options/write-options.ts";
 export { type Checks, judgeRun } from "./run/judge-run.ts";
 export { MessageCounter } from "./run/message-counter.ts";

@@ -51,6 +51,13 @@ describeOnPythons("a node", (createProgram) => {
     expect(existsSync(join(program.directory, "log.txt"))).toBe(false);
   });
 
+  test("is told that real time has no power losses, if it writes a file in such a test", async () => {
+    const run = load(createProgram("open('log.txt', 'a')"));
+    const caveat = "power-loss works only in virtual time";
+    expect(describeEnd(await run(["--faults", "power-loss"]))).toContain(caveat);
+    expect(describeEnd(await run(["--faults", "kill"]))).not.toContain("only in virtual time");
+  });
+
   test("needs real time if its process dies, and the next run starts anew", async () => {
     const text = `
       import posix, sys, serving

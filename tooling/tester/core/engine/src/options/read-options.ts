@@ -20,6 +20,7 @@ import {
   type ReadFile,
   runOptions,
 } from "./test-options.ts";
+import { assertPossibleInRealTime } from "./virtual-time-features.ts";
 
 /** Jepsen's and Maelstrom's default (MAELSTROM.md 1.1). */
 const DEFAULT_NODES = ["n1", "n2", "n3", "n4", "n5"];
@@ -73,40 +74,6 @@ export function readTestOptions(
     ...noteUnusedOptions({ ...options, notes: [] }, isGiven),
   ];
   return { ...options, notes };
-}
-
-/**
- * Rejects options that need virtual time. For example, a real process cannot be stopped at an exact point in
- * a handler.
- */
-function assertPossibleInRealTime({
-  faults,
-  aim,
-  movingCut,
-  briefFaults,
-  script,
-}: Pick<TestOptions, "faults" | "aim" | "movingCut" | "briefFaults" | "script">): void {
-  const scripted = script?.faults ?? [];
-  assertFaultsPossibleInRealTime([...faults, ...scripted.map(({ verb }) => verb)]);
-  if (scripted.some(({ point }) => point !== undefined)) throw createVirtualTimeError("A kill at an event");
-  if (aim) throw createVirtualTimeError("--aim");
-  if (movingCut) throw createVirtualTimeError("--moving-cut");
-  if (briefFaults) throw createVirtualTimeError("--brief-faults");
-}
-
-/**
- * Rejects disk and clock faults, because a process uses the machine's real disk and clock.
- * @throws {OptionError} for `power-loss` or `clock`
- */
-export function assertFaultsPossibleInRealTime(faults: readonly string[]): void {
-  const fault = faults.find((name) => name === "power-loss" || name === "clock");
-  if (fault !== undefined) throw createVirtualTimeError(`The fault ${fault}`);
-}
-
-function createVirtualTimeError(feature: string): OptionError {
-  return new OptionError(
-    `${feature} needs virtual time. Instead of --bin, use --module with the source of a program in Go, JavaScript, TypeScript, Python or Rust`,
-  );
 }
 
 /**

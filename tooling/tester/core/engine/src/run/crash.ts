@@ -5,6 +5,7 @@ import { SetupError } from "@gossip-glomers/simulator";
 import { keyword, runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
 import { findRealTimeNeed, type RealTimeNeed } from "../options/parsers.ts";
 import type { TestOptions } from "../options/resolved-options.ts";
+import { findVirtualTimeFeature } from "../options/virtual-time-features.ts";
 import type { ListEvents } from "./monitors.ts";
 import type { RunOutcome } from "./outcome.ts";
 import type { Crash, CrashStop, OverBudget, Recording } from "./recording.ts";
@@ -56,6 +57,16 @@ export function concludeCrash({ events, wallClockDay }: Recording, stop: CrashSt
   if (call === null) return createCrashedOutcome(events, reason, crash);
   const explanation = `${call.explanation}\n${briefReason}`;
   return createCrashedOutcome(events, explanation, { ...blameVirtualTime(call.need), hasSetupFailed: true });
+}
+
+/** A run that needs real time recommends `--bin`. If `--bin` would reject the test's options, this says what to remove. */
+export function qualifyRealTimeAdvice(outcome: RunOutcome, options: TestOptions): RunOutcome {
+  if (outcome.kind !== "crashed" || outcome.realTimeNeed === undefined) return outcome;
+  const feature = findVirtualTimeFeature(options);
+  if (feature === null) return outcome;
+  const caveat = `${feature} works only in virtual time, so this program must be tested without it.`;
+  const { reason, briefReason = reason } = outcome;
+  return { ...outcome, reason: `${reason}\n${caveat}`, briefReason: `${briefReason}\n${caveat}` };
 }
 
 export function blameVirtualTime(realTimeNeed: RealTimeNeed): Omit<Crash, "reason"> {

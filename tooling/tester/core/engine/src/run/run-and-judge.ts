@@ -8,7 +8,7 @@
  */
 
 import type { TraceEvent } from "@gossip-glomers/trace";
-import { concludeCrash, createCrashedOutcome } from "./crash.ts";
+import { concludeCrash, createCrashedOutcome, qualifyRealTimeAdvice } from "./crash.ts";
 import { type JudgeConfig, judgeEvents } from "./judge-events.ts";
 import type { RunOutcome } from "./outcome.ts";
 import type { Recording } from "./recording.ts";
@@ -41,7 +41,7 @@ export async function judgeRecording(config: JudgeConfig, recording: Recording):
   const sharedState = config.mayShareState === true ? detectSharedState(events, config.options.nodes) : null;
   if (sharedState !== null) return createCrashedOutcome(events, sharedState);
   if (stopReason?.kind === "crash" || stopReason?.kind === "budget")
-    return concludeCrash(recording, stopReason);
+    return qualifyRealTimeAdvice(concludeCrash(recording, stopReason), config.options);
   // The diagnostics run later, when a caller first reads the findings.
-  return judgeEvents(config, recording);
+  return qualifyRealTimeAdvice(await judgeEvents(config, recording), config.options);
 }
