@@ -14,6 +14,12 @@ const MAX_SWEEP_RATE = 50;
 /** A client waits for each reply, so a node's handlers overlap only if it has several clients. */
 const MIN_CLIENTS_PER_NODE = 2;
 
+/**
+ * A correct counter may read its own key in the store and then write it, because its one client waits for each
+ * reply. With a second client, that node would lose updates.
+ */
+const ONE_CLIENT_WORKLOADS: readonly string[] = ["g-counter", "pn-counter"];
+
 export interface SweepOffer {
   readonly purpose: string;
   readonly command: string;
@@ -28,8 +34,8 @@ export function getRequiredOptions(part: Part): TestOptions {
 }
 
 /**
- * Returns a sweep that varies only the timing of a test, so that it passes any node that is correct for that
- * test. For a cluster, a second sweep adds the clients and faults that such a node need not survive.
+ * Returns a sweep that keeps a test's faults, so that it passes a correct node. It overlaps a node's handlers unless
+ * a correct node may rely on having one client. For a cluster, a second sweep adds what such a node need not survive.
  */
 export function listSweepOffers(test: TestOptions, program: Program, cliName: string): readonly SweepOffer[] {
   function buildCommand(clientCount: number, options: readonly string[]): string {
@@ -39,18 +45,20 @@ export function listSweepOffers(test: TestOptions, program: Program, cliName: st
     if (args.length > 0) words.push("--", ...args);
     return [cliName, ...words.map(shellQuote)].join(" ");
   }
+  const overlappingClients = Math.max(test.concurrency, MIN_CLIENTS_PER_NODE * test.nodes.length);
+  const safeClients = ONE_CLIENT_WORKLOADS.includes(test.workload) ? test.concurrency : overlappingClients;
+  const overlapsHandlers = safeClients === overlappingClients;
   const offers = [
     {
-      purpose: "Search for races and deadlocks, with many seeds",
-      command: buildCommand(test.concurrency, listConditionArguments(test)),
+      purpose: `Search for ${overlapsHandlers ? "races and deadlocks" : "races between nodes"}, with many seeds`,
+      command: buildCommand(safeClients, listConditionArguments(test)),
     },
   ];
   if (test.nodes.length > 1) {
-    const clientCount = Math.max(test.concurrency, MIN_CLIENTS_PER_NODE * test.nodes.length);
-    const additions = clientCount > test.concurrency ? "harsher faults and more clients" : "harsher faults";
+    const additions = overlapsHandlers ? "harsher faults" : "harsher faults and more clients";
     offers.push({
       purpose: `Add ${additions}, which a correct solution may not survive`,
-      command: buildCommand(clientCount, []),
+      command: buildCommand(overlappingClients, []),
     });
   }
   return offers;

@@ -1,16 +1,49 @@
-/** The tests that a pass or a new project's README suggests must pass a correct node. */
-import { copyFileSync } from "node:fs";
+/** The tests that a pass or a new project's README suggests must pass a correct node, and find what they promise. */
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { getOfficialOptions, PARTS } from "@gossip-glomers/challenges";
 import { afterAll, expect, it } from "vitest";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { planProject } from "../../src/new/project.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
 import { getRequiredOptions, listSweepOffers } from "../../src/terminal/sweep-offer.ts";
 import { createTempDirectory, fixture, glomers } from "../utils/glomers.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
-copyFileSync(fixture("minimal-solutions.mjs"), join(directory.path, "node.mjs"));
+const CORRECT_NODE = readFileSync(fixture("minimal-solutions.mjs"), "utf8");
+writeFileSync(join(directory.path, "node.mjs"), CORRECT_NODE);
+
+/** Exits if two client requests overlap, as Go does on concurrent map writes. The wait stands for a preemption. */
+const RACE_BETWEEN_HANDLERS = `
+let isBusy = false;
+for (const [type, handle] of Object.entries(handlers)) {
+  handlers[type] = async (body) => {
+    if (isBusy) process.exit(2);
+    isBusy = true;
+    await new Promise((resolve) => setTimeout(resolve, 10));
+    isBusy = false;
+    return handle(body);
+  };
+}`;
+
+/** All nodes read and then write one key, without a compare-and-set. */
+const RACE_BETWEEN_NODES = `
+function callStore(body) {
+  lastId += 1;
+  send("lin-kv", { ...body, key: "total", msg_id: lastId });
+  return new Promise((resolve) => pending.set(lastId, resolve));
+}
+handlers.read = async () => ({ value: (await callStore({ type: "read" })).value ?? 0 });
+handlers.add = async ({ delta }) => {
+  const { value } = await handlers.read();
+  await callStore({ type: "write", value: value + delta });
+};`;
+
+writeFileSync(join(directory.path, "racy-handlers.mjs"), CORRECT_NODE + RACE_BETWEEN_HANDLERS);
+writeFileSync(join(directory.path, "racy-nodes.mjs"), CORRECT_NODE + RACE_BETWEEN_NODES);
+
+const UNTIL_FIRST_FAILURE = "--seeds 10 --jobs 1 --max-failures 1 --budget 0";
 
 const OFFICIAL_PARTS = PARTS.filter(({ limit }) => limit !== null);
 
@@ -20,9 +53,12 @@ function run(command: string, options: string, workload: string) {
   return glomers(directory.path, ...words.slice(1));
 }
 
-function listSweeps(id: string): readonly string[] {
-  const offers = listSweepOffers(getRequiredOptions(getPart(id)), { file: "node.mjs", args: [] }, "glomers");
-  return offers.map(({ command }) => command);
+function listOffers(id: string, file = "node.mjs") {
+  return listSweepOffers(getRequiredOptions(getPart(id)), { file, args: [] }, "glomers");
+}
+
+function listSweeps(id: string, file?: string): readonly string[] {
+  return listOffers(id, file).map(({ command }) => command);
 }
 
 const distinctParts = new Map(OFFICIAL_PARTS.map((part) => [listSweeps(part.id)[0], part]));
@@ -43,18 +79,35 @@ it("only the second, harsher sweep fails a node that does not tolerate duplicate
   expect((await run(harsher, options, "kafka")).code).toBe(1);
 });
 
-it("only the harsher sweep adds clients, because a correct node may rely on having one", () => {
-  const [first, harsher] = listSweeps("4");
-  expect(first).toContain("--node-counts 3 --concurrency 3 ");
-  expect(harsher).toContain("--node-counts 3 --concurrency 6");
+it.each([...distinctParts.values()].filter(({ id }) => id !== "4"))(
+  "the sweep offered after $id finds a race between two handlers",
+  async (part) => {
+    const [sweep = ""] = listSweeps(part.id, "racy-handlers.mjs");
+    const { code, out, err } = await run(sweep, UNTIL_FIRST_FAILURE, getOfficialOptions(part).workload);
+    expect(code, out + err).toBe(exitCode.crashed);
+  },
+);
+
+it("the sweep offered after 4 promises and finds only races between nodes", async () => {
+  const [offer] = listOffers("4", "racy-nodes.mjs");
+  expect(offer?.purpose).toContain("races between nodes");
+  expect((await run(offer?.command ?? "", UNTIL_FIRST_FAILURE, "g-counter")).code).toBe(1);
+});
+
+it("only the harsher sweep adds clients to a counter, which may rely on having one", async () => {
+  const [first = "", harsher = ""] = listSweeps("4", "racy-handlers.mjs");
+  expect((await run(first, "--seeds 2 --jobs 1", "g-counter")).code).toBe(0);
+  expect((await run(harsher, `${UNTIL_FIRST_FAILURE} --faults none`, "g-counter")).code).toBe(
+    exitCode.crashed,
+  );
 });
 
 it.each([
   ["4", true],
+  ["2", false],
   ["6c", false],
 ])("the harsher sweep after %s mentions clients only if it adds some", (id, addsClients) => {
-  const offers = listSweepOffers(getRequiredOptions(getPart(id)), { file: "node.mjs", args: [] }, "glomers");
-  expect(offers[1]?.purpose.includes("clients")).toBe(addsClients);
+  expect(listOffers(id)[1]?.purpose.includes("clients")).toBe(addsClients);
 });
 
 it("the sweep has partitions only after a part that requires them", () => {
