@@ -14,5 +14,6 @@ test("the compacted commands rebuild the state, whatever it was before the reset
   for (const command of commands) copy.apply(command);
   expect(commands).toHaveLength(4);
   expect(copy.readPage("long", 0, 9_999)).toEqual(original.readPage("long", 0, 9_999));
-  expect(copy.committedOffsets.list()).toEqual([["long", 3]]);
+  expect(copy.getCommittedOffset("long")).toBe(3);
+  expect(copy.getCommittedOffset("other")).toBeUndefined();
 });
