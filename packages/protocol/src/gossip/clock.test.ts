@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Clock } from "./clock.ts";
 
 test("without physical time, a node counts through its own residue class", () => {
-  const clock = new Clock({ nodeIndex: 1, nodeCount: 3 });
+  const clock = new Clock({ nodeIndex: 1, nodeCount: 3, readPhysicalTime: () => 0 });
   expect([clock.tick(), clock.tick(), clock.tick()]).toEqual([4, 7, 10]);
   clock.observe(20);
   expect(clock.tick()).toBe(22);
@@ -56,7 +56,7 @@ test("timestamps keep rising after the clock has observed one near or beyond 2â
   const observed = fc.oneof(nearLimit, fc.double({ min: 2 ** 53, max: 8.64e18, noNaN: true }));
   await fc.assert(
     fc.property(observed, fc.integer({ min: 1, max: 25 }), fc.nat(), (timestamp, nodeCount, index) => {
-      const clock = new Clock({ nodeIndex: index % nodeCount, nodeCount });
+      const clock = new Clock({ nodeIndex: index % nodeCount, nodeCount, readPhysicalTime: () => 0 });
       clock.observe(timestamp);
       for (let count = 0; count < 10; count += 1) {
         const { latest } = clock;

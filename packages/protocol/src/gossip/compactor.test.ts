@@ -46,7 +46,7 @@ function createRegisters(): StateMachine<Write> {
 }
 
 function openReplica(journal: MemoryJournal, stateMachine = createRegisters()): Replica<Write> {
-  const clock = new Clock({ nodeIndex: 0, nodeCount: 2 });
+  const clock = new Clock({ nodeIndex: 0, nodeCount: 2, readPhysicalTime: () => 0 });
   return new Replica(new Node(new TestRuntime()), { writer: "n0-a", clock, stateMachine, journal });
 }
 
