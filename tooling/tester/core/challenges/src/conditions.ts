@@ -145,7 +145,7 @@ const CONDITIONS = {
   commits: {
     text: "In the end, a node lists the offsets that clients committed last.",
     details:
-      "Before that, it may list an older commit. It must list each key for which it has acknowledged a commit, and never an offset that no client committed.",
+      "A key has one committed offset, whichever client commits or asks. Before the end, a node may list an older commit. It must list each key for which it has acknowledged a commit, and never an offset that no client committed.",
     checks: ["wrong-commit"],
   },
 
@@ -171,7 +171,7 @@ const CONDITIONS = {
   "writes-arrive": {
     text: "Every write reaches the other node, even one made during a partition.",
     details:
-      "Until it arrives, reads there may be stale. In the end, each written key must have a value on both nodes, and a new write must replace that value on both. If the nodes apply earlier writes in different orders, and so keep different values, you only get a warning.",
+      "Until it arrives, reads there may be stale. In the end, each written key must have a value on both nodes, and a new write must replace that value on both. A node must not end with an older write of its own. If the nodes apply earlier writes in different orders, and so keep different values, you only get a warning.",
     checks: ["unread-write"],
     holdsUnderPartitions: true,
   },

@@ -46,7 +46,7 @@ const EFFICIENT_BROADCAST: Pick<Task, "details"> = {
 
 const LOG_RULES = [
   "Within a log, a later message should get a higher offset, but the test checks this only among the sends of one client. Offsets may have gaps. A `poll` request has a starting offset for each key, and returns `[offset, message]` pairs in order, from that offset on. The reply may stop before the end of a log, and may omit a key that has no messages.",
-  "To *commit* an offset is to record that a client has processed the log up to that offset. `list_committed_offsets` returns the committed offset for each key that has one.",
+  "To *commit* an offset is to record that the log has been processed up to that offset. A key has one committed offset, which all clients share. `list_committed_offsets` returns it for each key that has one, whichever client asks.",
 ];
 
 const LIN_KV =
@@ -183,7 +183,7 @@ const TASKS: Readonly<Record<string, Task>> = {
       "A read followed by a write is two steps, and another node’s write between them is overwritten: a *lost update*. One solution is *compare-and-set*, with which the store checks and writes in one step, and the slower node retries: *optimistic concurrency control*. Another gives each node a key that only it writes, and adds the keys up: a *grow-only counter*.",
   },
   "5a": {
-    goal: "Clients append messages to logs, each of which has a key. `send` appends a message and returns its position in the log, the *offset*. `poll` reads a log from an offset on. `commit_offsets` saves how far a client has read.",
+    goal: "Clients append messages to logs, each of which has a key. `send` appends a message and returns its position in the log, the *offset*. `poll` reads a log from an offset on. `commit_offsets` saves how far a log has been read.",
     details: ["There is only one node for now, so it can keep everything in memory.", ...LOG_RULES],
     question:
       "Which offset does `send` return for the first message of a log, and at which offset does `poll` return that message?",
