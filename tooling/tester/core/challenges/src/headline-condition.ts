@@ -70,7 +70,10 @@ const KINDS_BY_CHECK: readonly (readonly [Check, readonly FindingKind[]])[] = [
   ["altered-step", ["changed-answer"]],
   ["impossible-read", ["garbage-read", "future-read", "internal", "unwritten-value"]],
   ["isolation", ["G0", "G1a", "G1b", "G1c", "cyclic-versions", "dirty-update", "inferred-cycle"]],
-  ["unread-write", ["unread-write", "vanished-write", "not-replicated", "empty-transaction-graph"]],
+  [
+    "unread-write",
+    ["unread-write", "lost-write", "vanished-write", "not-replicated", "empty-transaction-graph"],
+  ],
 ];
 
 /**

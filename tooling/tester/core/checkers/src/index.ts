@@ -25,18 +25,21 @@ export { checkExceptions, type ExceptionsAnalysis } from "./exceptions/exception
 export { findDisagreement } from "./final-phase/agreement.ts";
 export { ASK_AGAIN, isAskedAgain } from "./final-phase/asking-again.ts";
 export {
+  type Cluster,
   type Divergence,
   type FinalPhaseAnalysis,
   type FinalPhaseRules,
   findClient,
   isAnswered,
   isExcusedRefusal,
+  type LostWrite,
   listFinalCalls,
   type Omission,
   type OpenQuestion,
 } from "./final-phase/final-phase.ts";
 export { findUnlistedCommit, LIST_OFFSETS } from "./final-phase/logs.ts";
 export { isServed, readAskedType } from "./final-phase/refusals.ts";
+export { listSteps } from "./final-phase/transaction-steps.ts";
 export { findDivergedKeys, inspectFinalReads } from "./final-phase/transactions.ts";
 export type { LogAnalysis } from "./kafka/analysis.ts";
 export { type CasesByType, datumOf, findObserver, type LogCase } from "./kafka/cases.ts";

@@ -69,6 +69,7 @@ interface Promised {
   "final-polls-unrecorded": { count: number };
   "final-request-unanswered": { node: string; type: string };
   "final-write-unread": { node: string; key: string; writer: string };
+  "final-write-lost": { node: string; writer: string; key: string; value: string; olderValue: string };
   "final-key-empty": { node: string; key: string; writer: string };
   "final-commit-outdated": { node: string; key: string };
   "findings-unexplained": None;

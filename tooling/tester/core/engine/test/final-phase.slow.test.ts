@@ -26,14 +26,11 @@ import {
   workloadNames,
 } from "../src/index.ts";
 import { inferWorkload } from "../src/stored/infer-workload.ts";
+import { type Body, createProxiedLog, refuseWhen, type Server, UNAVAILABLE, wrap } from "./altered-nodes.ts";
 import { unreplicatedNodes } from "./unreplicated-nodes.ts";
-
-type Server = (node: Node) => void;
-type Body = { readonly [field: string]: Json };
 
 const OPTIONS = "--module any --concurrency 2n --rate 50 --time-limit 4 --recovery 1";
 const WEAK_TRANSACTIONS = "-w txn-rw-register --consistency-models read-committed";
-const UNAVAILABLE = 11;
 
 async function run(args: string, server: Server, ...script: readonly string[]): Promise<RunResult> {
   const argv = [...`${OPTIONS} ${args}`.split(" "), ...script.flatMap((line) => ["--at", line])];
@@ -52,31 +49,6 @@ function expectError(result: RunResult, kind: string, node?: string): void {
   expect(result.findings[0]).toMatchObject({ kind, severity: "error", ...(node !== undefined && { node }) });
 }
 
-/** Lets `intercept` handle each request of `server`, which it can pass on with `next`. */
-function wrap(
-  server: Server,
-  intercept: (node: Node, type: string, next: () => unknown, request: unknown, context: unknown) => unknown,
-): Server {
-  return (node) => {
-    const original = node.serve;
-    const serve = (protocol: object, handlers: { [type: string]: (...args: unknown[]) => unknown }): void => {
-      const wrapped = Object.entries(handlers).map(([type, handle]) => [
-        type,
-        (...args: unknown[]) => intercept(node, type, () => handle(...args), args[0], args[1]),
-      ]);
-      Reflect.apply(original, node, [protocol, Object.fromEntries(wrapped)]);
-    };
-    server(Object.assign(node, { serve }));
-  };
-}
-
-function refuseWhen(server: Server, shouldRefuse: (node: Node, type: string) => boolean): Server {
-  return wrap(server, (node, type, next) => {
-    if (type !== "topology" && shouldRefuse(node, type)) throw new RpcError(UNAVAILABLE, "no leader");
-    return next();
-  });
-}
-
 /** Serves lin-kv from the service of that name, so that every node is right. */
 const proxiedStore: Server = (node) =>
   node.serve(linKvWorkload, {
@@ -87,16 +59,6 @@ const proxiedStore: Server = (node) =>
     cas: async ({ key, from, to }) =>
       void (await node.rpc("lin-kv", linKvWorkload.cas, { key, from, to }).catch(forwardError)),
   });
-
-/** Every node forwards sends and polls to n0. With `sharesCommits`, it also forwards commits. */
-function createProxiedLog(sharesCommits: boolean): Server {
-  const forwarded = ["send", "poll", ...(sharesCommits ? ["commit_offsets", "list_committed_offsets"] : [])];
-  return wrap(unreplicatedNodes.kafka, async (node, type, next, request) => {
-    if (node.id === "n0" || !forwarded.includes(type)) return next();
-    const { msgs, offset, offsets } = await node.rpc("n0", message<Body, Body>(type), Object(request));
-    return JSON.parse(JSON.stringify({ msgs, offset, offsets }));
-  });
-}
 
 describe.each(workloadNames)("a single node of %s", (workload) => {
   const args = `-w ${workload} --node-count 1`;
@@ -245,6 +207,19 @@ describe("kafka", () => {
       "error lost-commit",
       "warning verdicts-differ",
     ]);
+  });
+
+  test("fails a node that keeps commits for each client, and names the two clients", async () => {
+    const commitsByClient = new Map<string, Body>();
+    const server = wrap(unreplicatedNodes.kafka, (_, type, next, request, context) => {
+      const commits = commitsByClient.getOrInsert(Object(context).src, {});
+      if (type === "list_committed_offsets") return { offsets: commits };
+      if (type === "commit_offsets") Object.assign(commits, Object(request).offsets);
+      return next();
+    });
+    const result = await run(args, server);
+    expectError(result, "lost-commit");
+    expect(result.findings[0]?.story.phrases.because[0]?.id).toBe("final-commit-of-other-client");
   });
 
   test("lets a node store its commits a while after it has acknowledged them", async () => {

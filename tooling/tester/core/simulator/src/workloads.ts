@@ -2,7 +2,7 @@
  * The building blocks of workloads. `glomers check` loads workloads for their checkers, and this separate
  * entry point saves it from loading the rest of the simulator.
  */
-export type { FailedRequests } from "./client/failed-requests.ts";
+export type { FailedRequest, FailedRequests } from "./client/failed-requests.ts";
 export { RpcTimeout } from "./client/network-client.ts";
 export {
   filter,

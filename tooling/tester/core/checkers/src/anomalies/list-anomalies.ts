@@ -35,6 +35,7 @@ const CHECKS_BY_FAULT: { readonly [fault in NodeFault["fault"]]?: CommonCheck } 
 const CHECKS_BY_OMISSION: { readonly [kind in Omission["kind"]]: AnomalyCheck } = {
   "lost-commit": "wrong-commit",
   "unread-write": "unread-write",
+  "lost-write": "unread-write",
 };
 
 /** These are certainly mistakes. So even a tolerated one counts once the run has failed for another reason. */

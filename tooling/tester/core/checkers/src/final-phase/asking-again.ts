@@ -47,12 +47,13 @@ export function selectPartBeforeAskingAgain(run: Run): OfficialPart | undefined 
 
 /**
  * Whether a node that did not answer a retry is slow rather than stuck. The node is slow if it eventually
- * answered all earlier requests of that type. It is also slow if it sent a late reply after the retry,
- * because that suggests a backlog. A reply that the node's library dropped counts as a late reply.
+ * answered all earlier requests of that type, and needed at least `patience` for one of them. It is also slow
+ * if it sent a late reply after the retry, because that suggests a backlog. A reply that the node's library
+ * dropped counts as a late reply.
  *
  * @param invocation - the first attempt
  */
-export function isOnlySlow(run: Run, invocation: Operation): boolean {
+export function isOnlySlow(run: Run, invocation: Operation, patience: Nanoseconds): boolean {
   const { request: asked } = exchangeOf(run, invocation.index);
   if (asked === undefined) return false;
   const requests = clientRequests(run)
@@ -61,7 +62,12 @@ export function isOnlySlow(run: Run, invocation: Operation): boolean {
   const withheldAt = indexWithheldReplies(run, asked.dest);
   const isServed = (request: SendEvent): boolean =>
     withheldAt.has(identifyRequest(request)) || mayHaveReply(findOutcome(run, request));
-  if (requests.filter(({ id }) => id < asked.id).every(isServed)) return true;
+  const mayHaveOutlastedPatience = (request: SendEvent): boolean => {
+    const repliedAt = withheldAt.get(identifyRequest(request)) ?? findOutcome(run, request).reply?.at;
+    return repliedAt === undefined || repliedAt - request.at >= patience;
+  };
+  const earlier = requests.filter(({ id }) => id < asked.id);
+  if (earlier.every(isServed) && earlier.some(mayHaveOutlastedPatience)) return true;
   if ([...withheldAt.values()].some((at) => at >= asked.at)) return true;
 
   // Look for late replies in two places. The trace records a late reply as a fault if the client was already

@@ -41,7 +41,26 @@ export type Omission =
       readonly write: CompletedCall;
       /** The earlier write whose value the read returned instead. */
       readonly overwritten?: CompletedCall;
-    };
+    }
+  | LostWrite;
+
+/** A register kept a value that an acknowledged write should have replaced. */
+export interface LostWrite {
+  readonly kind: "lost-write";
+  readonly key: Datum;
+  readonly write: CompletedCall;
+  readonly value: Datum;
+  readonly olderValue: Datum;
+  /** The call in which the node of `write` had already acknowledged or returned the older value. */
+  readonly earlier: CompletedCall;
+}
+
+/** Client i sends its requests to node i mod `nodeCount`. */
+export interface Cluster {
+  /** The number of clients, at least one for each node. */
+  readonly concurrency: number;
+  readonly nodeCount: number;
+}
 
 /**
  * Two nodes disagree in their final reads of a key. Each read includes the write that it observed, if any.
@@ -67,7 +86,7 @@ export interface FinalPhaseRules extends RefusalRules {
   /** Returns a function that checks a successful final-phase call for missing data. */
   inspectAnswers?(
     history: readonly Operation[],
-    concurrency: number,
+    cluster: Cluster,
   ): (call: CompletedCall) => Omission | undefined;
   /** Whether the last reads of all nodes must return the same value. */
   readonly requiresAgreement?: boolean;
@@ -106,7 +125,8 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
   const calls = listFinalCalls(run.history);
   const nodeCalls = addNodes(run, calls);
   const nodes = findNodes(run.messages.values());
-  const findOmission = options.inspectAnswers?.(run.history, options.concurrency);
+  const cluster = { concurrency: options.concurrency, nodeCount: nodes.length };
+  const findOmission = options.inspectAnswers?.(run.history, cluster);
   const isAccepted = (call: CompletedCall): boolean =>
     isAnswered(call.completion, options) || isExcusedRefusal(call, calls, options);
   const questions: OpenQuestion[] = [];
@@ -119,7 +139,7 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
       .map((callsOfClient) =>
         findOpenQuestion(node, callsOfClient, options.patience, isAccepted, findOmission),
       )
-      .find((open) => open !== undefined && !isExcusedAsSlow(run, open));
+      .find((open) => open !== undefined && !isExcusedAsSlow(run, open, options.patience));
     if (question !== undefined) questions.push(question);
     else servedCalls.push(callsOfNode.filter(({ completion }) => completion.type === "ok"));
   }
@@ -220,8 +240,8 @@ function findOpenQuestion(
   return undefined;
 }
 
-function isExcusedAsSlow(run: Run, { first }: OpenQuestion): boolean {
-  return isAskedAgain(first.invocation) && isOnlySlow(run, first.invocation);
+function isExcusedAsSlow(run: Run, { first }: OpenQuestion, patience: Nanoseconds): boolean {
+  return isAskedAgain(first.invocation) && isOnlySlow(run, first.invocation, patience);
 }
 
 /** Whether the node replied with an error, as opposed to a malformed reply or none. */

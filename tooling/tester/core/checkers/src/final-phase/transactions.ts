@@ -2,72 +2,62 @@
  * Checks the final phase of a transactional workload. The cluster is idle by then, so each new write must
  * become visible on every node. Replicas may still disagree on keys from the main phase, because weak
  * consistency models do not specify how to resolve concurrent writes. But whichever write wins, a key with an
- * acknowledged write cannot end up empty.
+ * acknowledged write cannot end up empty, or with a value that its writer had replaced.
  */
-import {
-  type Call,
-  type Datum,
-  followCalls,
-  itemsOf,
-  Keyword,
-  lazily,
-  type Operation,
-  pairCalls,
-} from "@gossip-glomers/trace";
+import { type Call, type Datum, lazily, type Operation, pairCalls } from "@gossip-glomers/trace";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
 import type { CompletedCall } from "../echo/echo.ts";
 import { elementsOf } from "../transactions/transaction.ts";
-import { type Divergence, listFinalCalls, type Omission, type ReplicaRead } from "./final-phase.ts";
-
-interface Step {
-  readonly key: Datum;
-  readonly value: Datum;
-}
+import {
+  type Cluster,
+  type Divergence,
+  listFinalCalls,
+  type Omission,
+  type ReplicaRead,
+} from "./final-phase.ts";
+import { MainWrites, type Write } from "./lost-writes.ts";
+import { listSteps, type Step } from "./transaction-steps.ts";
 
 /**
- * Returns a check for stale reads. A read is stale if it misses the latest acknowledged write of the final
- * phase, or finds nothing in a key with an earlier acknowledged write.
+ * Returns a check for reads that miss an acknowledged write. A read must return the latest write of the final
+ * phase, and must not find a written key empty. `lost-writes.ts` says when it may return an older value.
  */
 export function inspectFinalReads(
   history: readonly Operation[],
+  cluster: Cluster,
 ): (call: CompletedCall) => Omission | undefined {
-  const getEarlierWrites = lazily(() => indexMainWrites(history));
-  const writes = listFinalCalls(history)
+  const mainWrites = new MainWrites(history, cluster);
+  const finalWrites = listFinalCalls(history)
     .filter(({ completion }) => completion.type === "ok")
-    .flatMap((call) => listSteps(call.invocation, "write").map((step) => ({ ...step, call })));
-  return ({ invocation, completion }) => {
-    for (const { key, value } of listSteps(completion, "read")) {
-      const due = writes.filter(
-        (write) => isSameDatum(write.key, key) && write.call.completion.index < invocation.index,
-      );
-      const latest = due.pop();
-      // The read is stale only if all its values come from earlier acknowledged writes. A value from an
-      // indeterminate write is acceptable, because that write may have taken effect last.
-      const isOutdated = (element: Datum) => due.some((write) => isSameDatum(write.value, element));
-      if (latest !== undefined && elementsOf(value).every(isOutdated)) {
-        const overwritten = due.findLast((write) => isSameDatum(write.value, value))?.call;
-        return { kind: "unread-write", key, write: latest.call, ...(overwritten && { overwritten }) };
-      }
-      const lost = elementsOf(value).length === 0 ? getEarlierWrites().get(identityOf(key)) : undefined;
-      if (lost !== undefined) return { kind: "unread-write", key, write: lost };
+    .flatMap((call) => listSteps(call.invocation, "write").map((step): Write => ({ ...step, call })));
+
+  function inspectRead(reader: CompletedCall, read: Step): Omission | undefined {
+    const { key, value } = read;
+    const due = finalWrites.filter(
+      (write) => isSameDatum(write.key, key) && write.call.completion.index < reader.invocation.index,
+    );
+    const latest = due.pop();
+    if (latest === undefined) {
+      if (elementsOf(value).length > 0) return mainWrites.findLostOwnWrite(reader, read);
+      const write = mainWrites.findLastAcknowledged(key);
+      return write === undefined ? undefined : { kind: "unread-write", key, write };
+    }
+    if (elementsOf(value).some((element) => isSameDatum(element, latest.value))) return undefined;
+    // The read is stale only if all its values come from earlier acknowledged writes. A value from an
+    // indeterminate write is acceptable, because that write may have taken effect last.
+    const isOutdated = (element: Datum) => due.some((write) => isSameDatum(write.value, element));
+    if (!elementsOf(value).every(isOutdated)) return mainWrites.findLostOverwrite(read, latest);
+    const overwritten = due.findLast((write) => isSameDatum(write.value, value))?.call;
+    return { kind: "unread-write", key, write: latest.call, ...(overwritten && { overwritten }) };
+  }
+
+  return (call) => {
+    for (const read of listSteps(call.completion, "read")) {
+      const omission = inspectRead(call, read);
+      if (omission !== undefined) return omission;
     }
     return undefined;
   };
-}
-
-/** Returns each key's last acknowledged write of the main phase. */
-function indexMainWrites(history: readonly Operation[]): ReadonlyMap<Identity, CompletedCall> {
-  const writes = new Map<Identity, CompletedCall>();
-  followCalls(
-    history,
-    (invocation) => invocation,
-    (completion, invocation) => {
-      if (completion.type !== "ok" || invocation === undefined || invocation.final === true) return;
-      for (const { key } of listSteps(invocation, "write"))
-        writes.set(identityOf(key), { invocation, completion });
-    },
-  );
-  return writes;
 }
 
 /** Compares the reads that precede the rounds of writes. Returns at most one divergence for each key. */
@@ -121,14 +111,4 @@ function withWrite(writers: ReadonlyMap<Identity, Call>, read: CompletedCall & S
   const call = writers.get(identityOf([read.key, latest]));
   const write = call?.completion ? { invocation: call.invocation, completion: call.completion } : undefined;
   return { ...read, write };
-}
-
-function listSteps({ value: txn }: Operation, kind: "read" | "write"): readonly Step[] {
-  const steps: Step[] = [];
-  for (const step of itemsOf(txn) ?? []) {
-    const [f, key = null, value = null] = itemsOf(step) ?? [];
-    const isRead = f instanceof Keyword && f.name === "r";
-    if (isRead === (kind === "read")) steps.push({ key, value });
-  }
-  return steps;
 }

@@ -31,7 +31,7 @@ describe("a final read that lacks a final write", () => {
 
   function listOmissions(lines: readonly string[]): readonly string[] {
     const calls = listFinalCalls(toFinalHistory(lines));
-    const findOmission = inspectFinalReads(toFinalHistory(lines));
+    const findOmission = inspectFinalReads(toFinalHistory(lines), { concurrency: 2, nodeCount: 2 });
     return calls.flatMap((call) => findOmission(call)?.kind ?? []);
   }
 
@@ -41,6 +41,30 @@ describe("a final read that lacks a final write", () => {
 
   test("is no omission if the two overlap", () => {
     expect(listOmissions([WRITE_BEGINS, READ_BEGINS, WRITE_ENDS, READ_ENDS])).toEqual([]);
+  });
+});
+
+describe("a read that returns an older value than n0's overwrite", () => {
+  const write = (node: number, value: number) => [
+    `${node} invoke txn [[:w 1 ${value}]]`,
+    `${node} ok txn [[:w 1 ${value}]]`,
+  ];
+  const read = (node: number, value: number) => [
+    `${node} invoke txn [[:r 1 nil]]`,
+    `${node} ok txn [[:r 1 ${value}]]`,
+  ];
+
+  test.each([
+    { kind: "lost-write", why: "n0 had returned that value", writer: 1, heldByN0: 1, heldByN1: 1 },
+    { kind: "lost-write", why: "n0 had written that value", writer: 0, heldByN0: 2, heldByN1: 1 },
+    { kind: undefined, why: "n0 may never have received that value", writer: 1, heldByN0: 2, heldByN1: 1 },
+    { kind: undefined, why: "that value arrived after the overwrite", writer: 0, heldByN0: 2, heldByN1: 2 },
+  ])("is $kind if $why", ({ kind, writer, heldByN0, heldByN1 }) => {
+    const finalLines = [...read(0, heldByN0), ...read(1, heldByN1), ...write(0, 3), ...read(1, 1)];
+    const lines = [...write(writer, 1), ...write(0, 2), ...finalLines.map((line) => `${line} final`)];
+    const history = historyOf(lines.join("\n"));
+    const findOmission = inspectFinalReads(history, { concurrency: 2, nodeCount: 2 });
+    expect(listFinalCalls(history).map(findOmission).at(-1)?.kind).toBe(kind);
   });
 });
 

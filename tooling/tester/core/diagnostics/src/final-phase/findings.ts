@@ -24,7 +24,7 @@ import type { HeadlinePhrase } from "../wording/headline.ts";
 import { joinPhrases, phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
 
-const ERROR_KINDS = ["no-final-answer", "lost-commit", "unread-write"] as const;
+const ERROR_KINDS = ["no-final-answer", "lost-commit", "lost-write", "unread-write"] as const;
 
 export function explainFinalPhase(run: Run, analysis: FinalPhaseAnalysis): readonly Finding[] {
   const { open, isRefusedByAll, refusedByFollowers, disagreement, divergences, isByDefinition } = analysis;
@@ -74,6 +74,20 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
     return describe(headline, first === last ? [] : listCallSteps(run, first));
   }
   const key = formatValue(omission.key);
+  if (omission.kind === "lost-write") {
+    const { write, earlier } = omission;
+    const params = {
+      node,
+      key,
+      writer: nameNode(run, write.completion),
+      value: formatValue(omission.value),
+      olderValue: formatValue(omission.olderValue),
+    };
+    const focus = focusOnKey(omission.key);
+    const steps = [earlier, write].flatMap((call) => listCallSteps(run, call, focus));
+    const lost = describe(phrase("final-write-lost", params), steps, focus);
+    return { ...lost, because: [phrase("final-write-came-later", params), repeated] };
+  }
   if (omission.kind === "unread-write") {
     const { write, overwritten } = omission;
     const id = write.invocation.final === true ? "final-write-unread" : "final-key-empty";
@@ -93,7 +107,7 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const commitSteps = commit
     ? [focusStep(run, messageStep(run, commit.request), { on: "body" }), messageStep(run, commit.reply)]
     : [];
-  return describe(
+  const unlisted = describe(
     phrase(omission.isOutdated === true ? "final-commit-outdated" : "final-commit-unlisted", { node, key }),
     commitSteps,
     {
@@ -101,6 +115,10 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
       key: logKey,
     },
   );
+  const committer = commit?.request.src;
+  const asker = exchangeOf(run, last.invocation.index).request?.src;
+  if (committer === undefined || asker === undefined || committer === asker) return unlisted;
+  return { ...unlisted, because: [phrase("final-commit-of-other-client", { committer, asker }), repeated] };
 }
 
 function explainRefusal(run: Run, question: OpenQuestion): FindingCase {

@@ -70,15 +70,20 @@ export function expandAroundSubject(run: Run, finding: Finding): Finding | null 
 /**
  * If a write from before the final phase stays unread, returns the ids of the messages between the start of
  * that phase and the last read. They cannot explain the loss, because the first read already missed the write.
+ * If that phase's own write is lost, returns those before the write.
  */
 function listRetryMessages(run: Run, { story }: Finding): readonly number[] {
-  if (story.phrases.headline.id !== "final-key-empty") return [];
+  const { id: headline } = story.phrases.headline;
+  if (headline !== "final-key-empty" && headline !== "final-write-lost") return [];
   const first = [...run.operationEvents.values()].find(
     ({ op, request }) => op.final && request !== undefined,
   );
   const start = first?.request;
-  const end = story.steps.findLast(({ role }) => role === "request")?.message;
-  if (start === undefined || end === undefined) return [];
+  const requests = story.steps.filter(({ role }) => role === "request");
+  const write = requests.at(-2)?.message;
+  const read = requests.at(-1)?.message;
+  if (start === undefined || read === undefined) return [];
+  const end = write !== undefined && write >= start ? write : read;
   return [...run.messages.values()].map(({ id }) => id).filter((id) => start <= id && id < end);
 }
 

@@ -195,7 +195,7 @@ function isRedundant(finding: Finding, findings: readonly Finding[]): boolean {
   const hasError = (errorKind: FindingKind): boolean =>
     findings.some((other) => other.kind === errorKind && other.severity === "error");
   if (kind === "lost-commit" || kind === "disagreement") return hasError(kind);
-  if (kind === "vanished-write") return hasError("unread-write");
+  if (kind === "vanished-write") return hasError("unread-write") || hasError("lost-write");
   return false;
 }
 

@@ -56,6 +56,7 @@ export type HeadlineId =
   | "final-polls-unrecorded"
   | "final-request-unanswered"
   | "final-write-unread"
+  | "final-write-lost"
   | "final-key-empty"
   | "final-commit-outdated"
   | "findings-unexplained"

@@ -141,6 +141,8 @@ function runCheckers(
     isScripted && isExcusedInScript(run, completion, hasScriptedFaults);
   const finalPhaseRules = {
     ...workload.finalPhase,
+    // A follower that refuses requests is not totally available.
+    ...(checks.availability === "total" && { allowsSingleLeader: false }),
     patience: computePatience(checks.recoverySeconds ?? 0),
     concurrency: Math.max(checks.concurrency ?? 1, checks.nodeCount ?? 1),
   };

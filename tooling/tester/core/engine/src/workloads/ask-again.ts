@@ -24,6 +24,7 @@ import {
   askInTurns,
   type Completion,
   type Connection,
+  type FailedRequest,
   type FailedRequests,
   type FinalStage,
   type Generator,
@@ -62,7 +63,7 @@ export interface Renewal {
    */
   renew(request: ExactRecord, newValue: number, history: readonly Operation[]): ExactRecord;
   /**
-   * Whether to retry a hung request even if the node has since answered other requests of this type. Set this
+   * Whether to retry a failed request even if the node has since answered other requests of this type. Set this
    * if those answers do not prove that the node has recovered.
    */
   readonly ignoresLaterReplies?: true;
@@ -100,10 +101,11 @@ function askAfterTimeouts(finalPhase: FinalPhase, renewals: Renewals, options: F
   return (history, failedRequests) => {
     const listAsks = (client: number): readonly Ask[] => {
       const asks: Ask[] = [];
-      for (const { node, body, isTypeAnsweredSince } of failedRequests?.hung ?? []) {
+      for (const request of failedRequests?.hung ?? []) {
+        const { node, body } = request;
         const renewal = renewals[String(body.type)];
         if (node !== nodes[client] || renewal === undefined) continue;
-        if (isTypeAnsweredSince && renewal.ignoresLaterReplies !== true) continue;
+        if (!isStillFailing(request, renewals)) continue;
         const firstNewValue = findUnusedValue(history) + client;
         asks.push((attempts) => {
           const newValue = firstNewValue + attempts.length * nodes.length;
@@ -120,7 +122,8 @@ function askAfterErrors(finalPhase: FinalPhase, renewals: Renewals, options: Fin
   const patience = computePatience(options.recoverySeconds);
   const hasLeader = finalPhase.allowsSingleLeader === true;
   return (history, failedRequests = { hung: [], refused: [] }) => {
-    const unserved = listUnserved(finalPhase, options, failedRequests, history);
+    const refused = failedRequests.refused.filter((request) => isStillFailing(request, renewals));
+    const unserved = listUnserved(finalPhase, options, { ...failedRequests, refused }, history);
     if (unserved.length === 0 || hasAlreadyFailed(finalPhase, options, history)) return phases();
     const firstNewValue = findValueAfterCopies(history);
     const stages: Generator[] = [];
@@ -145,6 +148,10 @@ function askAfterErrors(finalPhase: FinalPhase, renewals: Renewals, options: Fin
     }
     return phases(...stages);
   };
+}
+
+function isStillFailing({ body, isTypeAnsweredSince }: FailedRequest, renewals: Renewals): boolean {
+  return !isTypeAnsweredSince || renewals[String(body.type)]?.ignoresLaterReplies === true;
 }
 
 interface UnservedRequest {
@@ -193,7 +200,7 @@ function hasAlreadyFailed(
   options: FinalOptions,
   history: readonly Operation[],
 ): boolean {
-  const { hasGivenUp } = reviewStages(finalPhase, options.concurrency, history);
+  const { hasGivenUp } = reviewStages(finalPhase, options, history);
   const haveGivenUp = mapNodes(options, hasGivenUp);
   return finalPhase.allowsSingleLeader === true ? !haveGivenUp.includes(false) : haveGivenUp.includes(true);
 }

@@ -6,6 +6,7 @@
  * Each workload lists its own stages. `checkFinalPhase` in `checkers` judges them by the same rules.
  */
 import {
+  type Cluster,
   type FinalPhaseRules,
   findClient,
   isAnswered,
@@ -60,11 +61,11 @@ export type Ask = OpSpec | Question["createOp"];
  */
 export function createStage(
   rules: FinalPhaseRules,
-  { concurrency, recoverySeconds }: FinalOptions,
+  options: FinalOptions,
   listAsks: (history: readonly Operation[]) => readonly (readonly Ask[])[],
 ): FinalStage {
   return (history) => {
-    const { isSettledBy, hasGivenUp } = reviewStages(rules, concurrency, history);
+    const { isSettledBy, hasGivenUp } = reviewStages(rules, options, history);
     const toQuestion = (ask: Ask): Question => ({
       createOp: (attempts, random) => ({
         ...(typeof ask === "function" ? ask(attempts, random) : ask),
@@ -75,7 +76,7 @@ export function createStage(
     const questions = listAsks(history).map((asks, client) =>
       hasGivenUp(client) ? [] : asks.map(toQuestion),
     );
-    return askQuestions(questions, computePatience(recoverySeconds));
+    return askQuestions(questions, computePatience(options.recoverySeconds));
   };
 }
 
@@ -88,11 +89,12 @@ interface Review {
 /** Reviews the stages that have ended. */
 export function reviewStages(
   rules: FinalPhaseRules,
-  concurrency: number,
+  options: FinalOptions,
   history: readonly Operation[],
 ): Review {
+  const { concurrency } = options;
   const earlier = listFinalCalls(history);
-  const findOmission = rules.inspectAnswers?.(history, concurrency);
+  const findOmission = rules.inspectAnswers?.(history, toCluster(options));
   const isSettledBy = (attempt: Attempt): boolean =>
     isAnswered(attempt.completion, rules)
       ? findOmission?.(attempt) === undefined
@@ -104,6 +106,10 @@ export function reviewStages(
       return last !== undefined && !isSettledBy(last);
     },
   };
+}
+
+export function toCluster({ concurrency, nodes }: FinalOptions): Cluster {
+  return { concurrency, nodeCount: nodes.length };
 }
 
 /** Calls `transform` for the first client of each node. */

@@ -9,7 +9,7 @@
  */
 import { inspectFinalReads } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, keyword, lazily, type Operation, pairCalls } from "@gossip-glomers/trace";
-import { type Ask, type FinalOptions, mapNodes } from "./final-phase.ts";
+import { type Ask, type FinalOptions, mapNodes, toCluster } from "./final-phase.ts";
 
 /** Gives replication about two seconds, and leaves most of the deadline for the clients to take turns. */
 const STALE_READS_BEFORE_WRITE = 10;
@@ -34,7 +34,7 @@ export function listReads(
   history: readonly Operation[],
 ): readonly (readonly Ask[])[] {
   const stageStart = history.length;
-  const getFindOmission = lazily(() => inspectFinalReads(history));
+  const getFindOmission = lazily(() => inspectFinalReads(history, toCluster(options)));
   const hasWrite = ({ value }: Operation) => itemsOf(value)?.some((step) => itemsOf(step)?.[1] === spareKey);
   const mayWrite = (): boolean =>
     pairCalls(history.slice(stageStart)).every(({ invocation, completion }) => {

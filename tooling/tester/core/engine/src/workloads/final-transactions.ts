@@ -4,9 +4,17 @@
  * first round, each node writes one new key, which keeps the reports of most failures short. In the second,
  * it overwrites the next node's key, and writes two more new keys.
  *
+ * A store may treat old keys differently from new ones, for example because of their timestamps. So for
+ * registers, each node finally overwrites a few keys from the main phase, and all nodes read those.
+ *
  * No key is written twice in a round, because a weak model lets replicas apply such writes in either order.
  */
-import { type FinalPhaseRules, findDivergedKeys, inspectFinalReads } from "@gossip-glomers/checkers";
+import {
+  type FinalPhaseRules,
+  findDivergedKeys,
+  inspectFinalReads,
+  listSteps,
+} from "@gossip-glomers/checkers";
 import { type FinalStage, milliseconds, sleep } from "@gossip-glomers/simulator/workloads";
 import { type Datum, itemsOf, keyword, type Operation } from "@gossip-glomers/trace";
 import {
@@ -62,6 +70,7 @@ export function createTransactionFinalPhase(write: string): FinalPhase {
         ...listRound(write, options, 0, findFirstKey),
         pause,
         ...listRound(write, options, 1, findFirstKey),
+        ...(write === "w" ? [pause, ...listOverwrites(options, findFirstKey)] : []),
       ];
     },
   };
@@ -107,6 +116,39 @@ function listRound(
   );
   // Pause only between the transactions.
   return [...transactions.flatMap((positions) => [pause, createWrites(positions)]).slice(1), reads];
+}
+
+/** @param findFirstKey - as in `listRound` */
+function listOverwrites(options: FinalOptions, findFirstKey: () => number): readonly FinalStage[] {
+  const nodeCount = options.nodes.length;
+  let keys: readonly Datum[] = [];
+  const writes = createStage(RULES, options, (history) => {
+    const mainWrites = history
+      .filter(({ type, final }) => type === "invoke" && final !== true)
+      .flatMap((invocation) => listSteps(invocation, "write"));
+    const writtenKeys = [...new Set(mainWrites.map(({ key }) => key))];
+    keys = pickEvenly(writtenKeys, nodeCount * options.maxTxnLength);
+    const unusedValue = findUnusedKey(mainWrites.map(({ value }) => value));
+    return mapNodes(options, (client): readonly Ask[] => {
+      const ownKeys = keys.filter((_, position) => position % nodeCount === client);
+      const overwrite: Ask = (attempts) => ({
+        f: "txn",
+        value: ownKeys.map((key) => [keyword("w"), key, unusedValue + attempts.length]),
+      });
+      return ownKeys.length === 0 ? [] : [overwrite];
+    });
+  });
+  const reads = createStage(RULES, options, (history) => {
+    const spareKey = findSpareKey(findFirstKey(), options);
+    return listReads({ keysByTransaction: splitIntoChunks(keys, 1), write: "w", spareKey }, options, history);
+  });
+  return [writes, reads];
+}
+
+/** Returns at most `count` items, at equal distances from the first one on. */
+function pickEvenly<T>(items: readonly T[], count: number): readonly T[] {
+  const distance = Math.ceil(items.length / count);
+  return items.filter((_, position) => position % distance === 0);
 }
 
 /** Returns the first key after those that the rounds write. */

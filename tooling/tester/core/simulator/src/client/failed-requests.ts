@@ -1,30 +1,26 @@
 /** Tracks the last failed request of each type at each node, so that the final phase can retry it. */
 import type { ExactRecord } from "@gossip-glomers/trace";
 
-interface FailedRequest {
+/** The most recent request that timed out, or that got an error, for one node and request type. */
+export interface FailedRequest {
   readonly node: string;
   /** The body without its `msg_id`. */
   readonly body: ExactRecord;
-}
-
-/** The most recent request that timed out, for one node and request type. */
-export interface HungRequest extends FailedRequest {
-  /** Whether the node has answered a request of the same type since the timeout. */
+  /** Whether the node has answered a request of the same type since. */
   readonly isTypeAnsweredSince: boolean;
 }
 
-/** A request that got an error reply. That error is the node's latest reply to any request of this type. */
 export interface RefusedRequest extends FailedRequest {
   readonly reply: ExactRecord;
 }
 
 export interface FailedRequests {
-  readonly hung: readonly HungRequest[];
+  readonly hung: readonly FailedRequest[];
   readonly refused: readonly RefusedRequest[];
 }
 
 export class FailedRequestLog {
-  readonly #hung = new Map<string, HungRequest>();
+  readonly #hung = new Map<string, FailedRequest>();
   readonly #refused = new Map<string, RefusedRequest>();
 
   list(): FailedRequests {
@@ -37,8 +33,9 @@ export class FailedRequestLog {
     const key = toKey(node, request);
     const hung = this.#hung.get(key);
     if (hung !== undefined) this.#hung.set(key, { ...hung, isTypeAnsweredSince: true });
-    if (isError) this.#refused.set(key, { node, body: request, reply });
-    else this.#refused.delete(key);
+    const refused = this.#refused.get(key);
+    if (isError) this.#refused.set(key, { node, body: request, reply, isTypeAnsweredSince: false });
+    else if (refused !== undefined) this.#refused.set(key, { ...refused, isTypeAnsweredSince: true });
   }
 
   noteTimeout(node: string, request: ExactRecord): void {

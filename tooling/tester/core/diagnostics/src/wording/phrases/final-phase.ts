@@ -15,6 +15,15 @@ interface TwoReads {
   readonly otherResult: ReadResult;
 }
 
+interface LostWrite {
+  /** The node that returned the older value. */
+  readonly node: string;
+  readonly writer: string;
+  readonly key: string;
+  readonly value: string;
+  readonly olderValue: string;
+}
+
 export const FINAL_PHASE_WORDING = {
   "final-request-unanswered": (p: { node: string; type: string }): string =>
     `${p.node} did not complete ${withArticle(p.type)} request in the final phase, although the cluster was healthy.`,
@@ -22,6 +31,14 @@ export const FINAL_PHASE_WORDING = {
     `${p.node} listed no committed offset for key ${p.key}, although it had acknowledged a commit.`,
   "final-commit-outdated": (p: { node: string; key: string }): string =>
     `${p.node} kept listing an outdated offset for key ${p.key}, although it had acknowledged a higher commit.`,
+  "final-commit-of-other-client": (p: { committer: string; asker: string }): string =>
+    `${p.committer} committed, and ${p.asker} asked. A key has one committed offset, whichever client commits or asks.`,
+  "final-write-lost": (p: LostWrite): string => {
+    const subject = p.node === p.writer ? "" : ` ${p.node}`;
+    return `Lost write: ${p.writer} acknowledged value ${p.value} for key ${p.key}, but${subject} ended with the older value ${p.olderValue}.`;
+  },
+  "final-write-came-later": (p: LostWrite): string =>
+    `${p.writer} already had value ${p.olderValue} when it was asked to write value ${p.value}, so the new value must win.`,
   "final-key-empty": (p: { node: string; key: string; writer: string }): string =>
     `${p.node} ended with nothing in key ${p.key}, although ${p.writer} had acknowledged a write to it.`,
   "totals-never-agreed":

@@ -18,11 +18,13 @@ import {
 } from "@gossip-glomers/checkers";
 import type { OpSpec } from "@gossip-glomers/simulator/workloads";
 import {
+  type Datum,
   type ExactJson,
   type ExactRecord,
   followCalls,
   isExactList,
   isExactRecord,
+  itemsOf,
   lazily,
   listCrashes,
   type Nanoseconds,
@@ -41,7 +43,7 @@ import { findKnownOffsets, getArguments, getPolledOffsets, type Offset, type Off
 import { FINAL_PHASE_LIMIT_NS, generateFinalPhase, poll } from "./operations.ts";
 
 const RULES: FinalPhaseRules = {
-  inspectAnswers(history, concurrency) {
+  inspectAnswers(history, { concurrency }) {
     const getFinalCommits = lazily(() => findFinalCommits(history, concurrency));
     return (call) => findUnlistedCommit(call) ?? findOutdatedCommit(call, getFinalCommits);
   },
@@ -84,10 +86,9 @@ export const KAFKA_RENEWALS: Renewals = {
   send: { renew: (_, newValue) => ({ msg: newValue }) },
   poll: {
     renew: ({ offsets }, _, history) => ({ offsets: rewindToNewestMessages(offsets, history) }),
-    // Later poll replies do not prove that the node has recovered. A client is replaced after a timeout, and
-    // the new client sends empty polls. A node can answer those without reading its logs.
+    // Later poll replies do not prove that the node has recovered. A client is replaced after an unknown
+    // outcome, and the new client sends empty polls. A node can answer those without reading its logs.
     ignoresLaterReplies: true,
-    hasSucceededEarlier: true,
   },
   commit_offsets: {
     renew({ offsets }) {
@@ -111,12 +112,11 @@ interface FinalCommits {
 
 /**
  * Finds the offsets that the final polls committed last. Even a store in which the last commit wins must list at
- * least these, in whichever order it applies the commits of different clients. Returns null if a poll had an
- * unknown outcome, because its lower commit might still take effect.
+ * least these, in whichever order it applies the commits of different clients. Returns null before those polls.
  */
 function findFinalCommits(history: readonly Operation[], concurrency: number): FinalCommits | null {
   const start = history.findIndex(({ seekToBeginning }) => seekToBeginning === true);
-  if (start < 0 || history.some(({ type, f }) => type === "info" && f === "poll")) return null;
+  if (start < 0) return null;
   const byClient = Map.groupBy(history.slice(start), (op) => findClient(op, concurrency));
   const reached = Array.from({ length: concurrency }, (_, client) =>
     findKnownOffsets((byClient.get(client) ?? []).filter(({ f }) => f === "poll")),
@@ -129,7 +129,20 @@ function findFinalCommits(history: readonly Operation[], concurrency: number): F
       else if (own < offset) offsets.set(key, own);
     }
   }
+  for (const key of listUncertainKeys(history)) offsets.delete(key);
   return { start, offsets };
+}
+
+/** Lists the keys of the polls that had an unknown outcome. Their lower commits might still take effect. */
+function listUncertainKeys(history: readonly Operation[]): ReadonlySet<string> {
+  const assignments = new Map<Operation["process"], Datum>();
+  const keys = new Set<string>();
+  for (const { type, f, process, value } of history) {
+    if (type === "ok" && f === "assign") assignments.set(process, value);
+    if (type !== "info" || f !== "poll") continue;
+    for (const key of itemsOf(assignments.get(process) ?? null) ?? []) keys.add(String(key));
+  }
+  return keys;
 }
 
 function findOutdatedCommit(
