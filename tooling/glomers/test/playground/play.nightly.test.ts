@@ -39,8 +39,13 @@ test.skipIf(!hasBrowser)(
     );
     await page.getByRole("button", { name: "Run the official test" }).click();
     await officialRequest;
+    // A change to its settings does not make it the short run, whose own settings stay saved.
+    await page.getByLabel("Latency").fill("9");
+    await page.getByLabel("Latency").blur();
+    await page.getByText("This is the official test, with your changes.").waitFor();
     await page.getByRole("button", { name: "Back to the short run" }).click();
     await page.locator(".run-status", { hasText: "in real time" }).waitFor();
+    expect(await page.getByLabel("Latency").inputValue()).toBe("7");
 
     // Editing the program starts a new run.
     appendFileSync(program, "\n# changed\n");

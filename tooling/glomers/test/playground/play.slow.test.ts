@@ -50,7 +50,7 @@ test.skipIf(!hasBrowser)(
       options,
       seed: 7,
       challengeId: null,
-      baselineCode: null,
+      baseline: null,
       isGrading: false,
     };
     // This script runs inside the worker. It replaces `postMessage` to catch the response, then delivers the

@@ -78,7 +78,8 @@ export const STARTER_FAILURES: Readonly<Record<string, RegExp>> = {
   "4": WRONG_TOTAL,
   "5a": /offset/,
   "5b": /offset/,
-  "5c": /messages per operation; (the limit is|you need less than) the [\d.]+ of step 5b/,
+  // This step's starter code passes with a warning.
+  "5c": /not more efficient than 5b: [\d.]+ messages per operation, against [\d.]+ in our 5b/,
   "6a": /has no value/,
   "6b": matchUnreadWrite("n1"),
   "6c": regex`${PARTIAL_TRANSACTIONS}`,

@@ -4,10 +4,9 @@ import type { SimulateRequest } from "../src/worker/messages.ts";
 import type { Workspace } from "../src/workspace/workspace.ts";
 
 /** The node's behaviour follows from words in its code, so that a test can predict every verdict. */
-export function isPassing({ step, code, seed, baseline = "" }: Workspace): boolean {
+export function isPassing({ code, seed }: Workspace): boolean {
   if (code.includes("broken")) return false;
-  if (code.includes("fragile")) return seed >= 3;
-  return step !== "5c" || !code.includes("wasteful") || baseline.includes("wasteful");
+  return !code.includes("fragile") || seed >= 3;
 }
 
 export function formatInputs({ step, code, options, seed, baseline }: Workspace): string {
@@ -31,7 +30,8 @@ export class FakeRunner implements Runner {
   }
 
   async prepare({ step, code, options, seed, baseline }: Workspace): Promise<SimulateRequest> {
-    const lesson = { isStarterCode: false, challengeId: step, baselineCode: baseline ?? null };
+    const baselineNode = baseline === undefined ? null : { name: "5b", code: baseline, isSameProgram: false };
+    const lesson = { isStarterCode: false, challengeId: step, baseline: baselineNode };
     return { kind: "simulate", code, options, seed, isGrading: false, ...lesson };
   }
 
@@ -41,8 +41,8 @@ export class FakeRunner implements Runner {
 
   cancel(): void {}
 
-  #respond({ challengeId, code, options, seed, baselineCode, planned }: SimulateRequest): RunResponse {
-    const workspace = { step: challengeId ?? "", code, options, seed, baseline: baselineCode ?? undefined };
+  #respond({ challengeId, code, options, seed, baseline, planned }: SimulateRequest): RunResponse {
+    const workspace = { step: challengeId ?? "", code, options, seed, baseline: baseline?.code };
     const inputs = formatInputs(workspace);
     if (!isPassing(workspace)) return createStoppedRun("The node failed.", inputs);
     const response = { ...this.#validRun, stepLines: { [inputs]: 1 } };

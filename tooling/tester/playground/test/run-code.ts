@@ -27,6 +27,6 @@ export async function runCode(
 ): Promise<RunResponse> {
   const compiled = compile(source);
   if (!compiled.ok) return createStoppedRun(compiled.error, "", compiled.line);
-  const lesson = { isStarterCode: false, challengeId: null, baselineCode: null, isGrading: false };
+  const lesson = { isStarterCode: false, challengeId: null, baseline: null, isGrading: false };
   return run({ kind: "simulate", code: compiled.code, options, seed, ...lesson });
 }

@@ -72,6 +72,20 @@ browserTest("code is restored after an edited solution, a reset and an edited li
   expect(errors).toEqual([]);
 });
 
+browserTest("revealed hints and the user's shared code stay as they were after a reload", async () => {
+  const { page, errors } = await openPage(`${IDLE_PAGE_URL}#1`);
+  await press(page, "Hint 1 of 4: Question");
+  await prependText(page, "// mine\n");
+  await page.evaluate(() => localStorage.setItem("glomers editor 1", "// another tab"));
+  await press(page, "Share");
+  await page.waitForURL(/#1=/);
+  await page.reload();
+  await page.getByRole("button", { name: "Hint 2 of 4" }).waitFor();
+  expect(await readCode(page)).toMatch(/^\/\/ mine/);
+  expect(await page.getByText("You opened a link.").count()).toBe(0);
+  expect(errors).toEqual([]);
+});
+
 browserTest("the versions of two tabs can both be restored", { tags: "nightly" }, async () => {
   const { baseUrl, close } = await servePage();
   const { page: first } = await openIsolatedPage(`${baseUrl}#1`);

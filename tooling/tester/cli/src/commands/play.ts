@@ -30,6 +30,7 @@ export const play = defineCommand({
     ),
     port: portOption("8081"),
   },
+  help: "The playground opens in your browser. To only print its address, set BROWSER=none.",
   acceptsProgramArgs: ({ bin, module }) => bin !== undefined || module !== undefined,
   read({ reader, operands, programArgs, values: { workload, bin, module, port } }) {
     const subject = bin === null && module === null ? null : readSubject(reader, programArgs);

@@ -124,15 +124,24 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
   if (bound === undefined || bound === null) {
     return { status: "undecided", text: `${label}: ${baseline.name} has no ${measure}` };
   }
-  const isBetter = isWithinBound(requirement, value, bound) && !baseline.isSameProgram;
-  const verdict = isBetter ? label : `warning: not ${label}`;
-  const caveat = baseline.isSameProgram ? ", which ran the same code" : "";
-  const comparison = `against ${formatMetric(measure, bound)} in ${baseline.name}${caveat}`;
+  const verdict = beatsBaseline(value, bound, baseline) ? label : `warning: not ${label}`;
+  const comparison = describeBaseline(measure, bound, baseline);
   return {
     status: "compared",
     text: `${verdict}: ${measured} ${comparison}`,
     screenText: `${verdict}: ${describeMeasure(measure, value)}, ${comparison}`,
   };
+}
+
+/** Decides a comparison with another part. A node that does not beat its baseline passes with a warning. */
+export function beatsBaseline(value: number, bound: number, { isSameProgram }: Baseline): boolean {
+  return value < bound && !isSameProgram;
+}
+
+/** `against 2.86 in 5b, which ran the same code` */
+export function describeBaseline(measure: MetricName, bound: number, baseline: Baseline): string {
+  const caveat = baseline.isSameProgram ? ", which ran the same code" : "";
+  return `against ${formatMetric(measure, bound)} in ${baseline.name}${caveat}`;
 }
 
 /** `1.65 messages per operation`, or `max latency 299 ms` */

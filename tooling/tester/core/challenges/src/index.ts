@@ -41,6 +41,8 @@ export { isAdvisory } from "./extra-tests.ts";
 export { findFailedCheck, hasEndedInStorm } from "./failed-check.ts";
 export {
   type Baseline,
+  beatsBaseline,
+  describeBaseline,
   describeMeasure,
   formatRequirement,
   type Grade,

@@ -14,10 +14,11 @@ const STATUS_DURATION_MS = 4000;
 interface Props {
   readonly workspace: Workspace;
   readonly step: Step;
+  readonly onShare: (hash: string) => void;
   readonly onUpload: (upload: Promise<UploadedFiles>) => void;
 }
 
-export function Actions({ workspace, step, onUpload }: Props): JSX.Element {
+export function Actions({ workspace, step, onShare, onUpload }: Props): JSX.Element {
   const [status, setStatus] = useState("");
   useEffect(() => {
     const timer = setTimeout(() => setStatus(""), STATUS_DURATION_MS);
@@ -25,7 +26,9 @@ export function Actions({ workspace, step, onUpload }: Props): JSX.Element {
   }, [status]);
 
   const share = async (): Promise<void> => {
-    history.replaceState(null, "", await encodeLink(workspace));
+    const hash = await encodeLink(workspace);
+    history.replaceState(null, "", hash);
+    onShare(hash);
     const isCopied = await copyToClipboard(location.href);
     setStatus(isCopied ? "Link copied" : "The link is in the address bar");
   };

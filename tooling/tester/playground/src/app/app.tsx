@@ -6,12 +6,11 @@ import { listUnmeasuredLimits } from "@gossip-glomers/report/play";
 import type { RunCode } from "@gossip-glomers/trace";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { findBaselineStep } from "../lessons/baseline.ts";
 import { describeFailure } from "../lessons/grading.ts";
 import { createUncheckedRule, listRules } from "../lessons/rules.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
 import type { DisplayedRun } from "../state/displayed-run.ts";
-import { type Grading, hasPassed } from "../state/grader.ts";
+import { canSolve, type Grading, hasPassed } from "../state/grader.ts";
 import { getPartition } from "../workspace/options.ts";
 import { savedWork } from "../workspace/saved-work.ts";
 import type { Session } from "../workspace/session.ts";
@@ -87,7 +86,12 @@ export function App({ createWorker, session, initialRun }: Props): JSX.Element {
       <header class="top-bar">
         <h1>Gossip Glomers</h1>
         <ChallengeNav step={step} onSelect={goToStep} isSolved={isStepSolved} />
-        <Actions workspace={workspace} step={step} onUpload={openUpload} />
+        <Actions
+          workspace={workspace}
+          step={step}
+          onShare={(hash) => session.recordSharedLink(hash)}
+          onUpload={openUpload}
+        />
       </header>
       <Layout pane={pane}>
         <Lesson
@@ -164,13 +168,7 @@ function chooseLimits(step: Step, run: DisplayedRun | null, grading: Grading | n
   if (isOverruled && grading.limits.length > 0) return grading.limits;
   if (run?.response.kind === "finished") return run.response.limits;
   // List every limit even without a result, so that the editor below does not move while the user types.
-  const limits = [...listUnmeasuredLimits(step.id)];
-  const baselineStep = findBaselineStep(step.id);
-  if (baselineStep !== null) {
-    const text = `fewer messages between nodes per operation (client request) than the solution of step ${baselineStep.id}`;
-    limits.push({ metric: "msgs/op", text, value: null, violation: null, cause: "" });
-  }
-  return [...limits, ...listRules(step.id).map(createUncheckedRule)];
+  return [...listUnmeasuredLimits(step.id), ...listRules(step.id).map(createUncheckedRule)];
 }
 
 function getLineNote(response: RunResponse): LineNote | null {
@@ -194,5 +192,5 @@ function describeStatus(run: DisplayedRun | null, grading: Grading | null): stri
     return `The run is valid, but another test failed: ${grading.failure.headline}`;
   }
   if (grading === null || !hasPassed(grading)) return "The run is valid.";
-  return grading.isLinkCode ? "Passed." : "Solved.";
+  return canSolve(grading) ? "Solved." : "Passed.";
 }

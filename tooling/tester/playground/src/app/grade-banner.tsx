@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { describeFailure, explainMissedGoal, type GradingRun, mayPass } from "../lessons/grading.ts";
 import { getNextStep, getPart, type Step } from "../lessons/steps.ts";
 import type { DisplayedRun } from "../state/displayed-run.ts";
-import { type Grading, type GradingFailure, hasPassed } from "../state/grader.ts";
+import { canSolve, type Grading, type GradingFailure, hasPassed } from "../state/grader.ts";
 import { isSameWorkspace, type Workspace } from "../workspace/workspace.ts";
 import { CheckMark } from "./check-mark.tsx";
 import { Markup } from "./markup.tsx";
@@ -46,12 +46,14 @@ function describeRun(run: GradingRun): { readonly condition: string; readonly in
 export function GradeBanner(props: Props): JSX.Element | null {
   const { grading, displayed } = props;
   if (grading.failure !== null) return <Failed {...props} failure={grading.failure} />;
-  if (hasPassed(grading) && grading.isLinkCode) {
+  if (hasPassed(grading) && !canSolve(grading)) {
+    const origin = grading.isLinkCode ? "It came from a link" : "It is the starter code";
     return (
       <p class="grade">
         <span>
-          <b class="good">Passed.</b> This node passes the official test. It came from a link, so it does not
-          solve the step for you.
+          <b class="good">Passed.</b> This node passes the official test. {origin}, so it does not solve the
+          step for you.
+          <Warning {...props} />
         </span>
       </p>
     );
@@ -102,10 +104,20 @@ function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Elemen
   );
 }
 
-function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element {
+function Warning({ grading, displayed }: Props): JSX.Element | null {
+  const warning = grading.warning ?? (displayed === null ? null : explainMissedGoal(displayed.response));
+  if (warning === null) return null;
+  return (
+    <span class="cause">
+      Warning: {warning.headline} {warning.because}
+    </span>
+  );
+}
+
+function Solved(props: Props): JSX.Element {
+  const { step, displayed, onSelectStep } = props;
   const nextStep = getNextStep(step);
   const doesDisplayedRunFail = displayed !== null && describeFailure(displayed.response) !== null;
-  const warning = grading.warning ?? (displayed === null ? null : explainMissedGoal(displayed.response));
   return (
     <>
       <p class="grade">
@@ -115,11 +127,7 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
           </b>{" "}
           This node passes the official test.
           {doesDisplayedRunFail && " The run below does not affect that."}
-          {warning !== null && (
-            <span class="cause">
-              Warning: {warning.headline} {warning.because}
-            </span>
-          )}
+          <Warning {...props} />
         </span>
         {nextStep !== null && (
           <button type="button" class="primary" onClick={() => onSelectStep(nextStep)}>

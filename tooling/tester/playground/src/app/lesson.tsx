@@ -1,7 +1,8 @@
 /** The lesson panel. Its tabs show the step's task, the API reference, or example messages. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { listChallengeSteps, type Step } from "../lessons/steps.ts";
+import { listChallengeSteps, STEPS, type Step } from "../lessons/steps.ts";
+import { savedWork } from "../workspace/saved-work.ts";
 import { CheckMark } from "./check-mark.tsx";
 import { ExampleMessages, Reference } from "./reference.tsx";
 import { Task, type TaskProps } from "./task.tsx";
@@ -20,10 +21,14 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
   const { step, onSelectStep, isExternalProgram = false } = taskProps;
   const [tab, setTab] = useState<Tab>("Task");
   const [isCollapsed, setIsCollapsed] = useState(false);
-  // The counts are kept here, so that hints stay open while the user visits another tab or step.
-  const [hintCounts, setHintCounts] = useState<Readonly<Record<string, number>>>({});
+  // The counts are kept here, so that hints stay open while the user visits another tab or step. The saved count
+  // is read only once, because a hint that another browser tab reveals must not take the focus in this one.
+  const [hintCounts, setHintCounts] = useState<Readonly<Record<string, number>>>(loadHintCounts);
   const hintCount = hintCounts[step.id] ?? 0;
-  const revealHint = (): void => setHintCounts({ ...hintCounts, [step.id]: hintCount + 1 });
+  const revealHint = (): void => {
+    savedWork.saveHintCount(step, hintCount + 1);
+    setHintCounts({ ...hintCounts, [step.id]: hintCount + 1 });
+  };
   const section = useRef<HTMLElement>(null);
   const previousStep = useRef(step);
   // When the step changes, scroll to the top. Also move the focus, so that a screen reader starts there too.
@@ -83,6 +88,10 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
       {tab === "Messages" && <ExampleMessages step={step} />}
     </section>
   );
+}
+
+function loadHintCounts(): Readonly<Record<string, number>> {
+  return Object.fromEntries(STEPS.map((step) => [step.id, savedWork.loadHintCount(step)]));
 }
 
 function StepNav(props: Pick<Props, "step" | "isSolved" | "onSelectStep">): JSX.Element {

@@ -43,23 +43,26 @@ export function ProgramApp({ program, createWorker }: Props): JSX.Element {
   const [liveRun] = useState(() => new LiveRun(programRunner, () => setRenderCount((count) => count + 1)));
   useLayoutEffect(() => liveRun.follow(workspace), [workspace]);
 
-  // Do not save the official test's settings, because it is too long to repeat on every reload.
+  // Do not save the official test's settings, or changes to them, because it is too long to repeat on every reload.
   const officialOptions = getOfficialOptions(step);
-  const isOfficialTest = workspace.options === officialOptions;
+  const [isOfficialTest, setOfficialTest] = useState(false);
   useEffect(() => {
     if (!isOfficialTest) saveProgramSettings(step.id, workspace);
   }, [workspace]);
-  const toggleOfficialTest = (): void =>
+  const toggleOfficialTest = (): void => {
+    setOfficialTest(!isOfficialTest);
     update(
       isOfficialTest
         ? createProgramWorkspace(step, workspace.code, isRealTime)
         : { options: officialOptions },
     );
+  };
 
   const { upload, openUpload, closeUpload } = useUpload();
 
   const showStep = (target: Step): void => {
     closeUpload();
+    setOfficialTest(false);
     setWorkspace(({ code }) => createProgramWorkspace(target, code, isRealTime));
   };
   const goToStep = (target: Step): void => {
@@ -110,7 +113,7 @@ export function ProgramApp({ program, createWorker }: Props): JSX.Element {
           step={step}
           onSelectStep={goToStep}
           isSolved={() => false}
-          limits={finished?.limits ?? listUnmeasuredLimits(step.id)}
+          limits={finished?.limits ?? listUnmeasuredLimits(step.id).filter(({ isGoal }) => isGoal !== true)}
           hasPartition={getPartition(workspace.options) !== null}
           isExternalProgram
         />
@@ -119,6 +122,7 @@ export function ProgramApp({ program, createWorker }: Props): JSX.Element {
           step={step}
           repeatCommand={finished?.data.replay?.command}
           isOfficialTest={isOfficialTest}
+          hasOfficialOptions={workspace.options === officialOptions}
           onToggleOfficialTest={toggleOfficialTest}
         />
         {upload !== null && <UploadedRun upload={upload} createWorker={createWorker} onClose={closeUpload} />}
@@ -141,7 +145,9 @@ interface ProgramPanelProps {
   readonly program: Program;
   readonly step: Step;
   readonly repeatCommand: string | undefined;
+  /** Whether the user has asked for the official test. They may have changed its options since. */
   readonly isOfficialTest: boolean;
+  readonly hasOfficialOptions: boolean;
   readonly onToggleOfficialTest: () => void;
 }
 
@@ -158,7 +164,7 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
         To test a different challenge, select it at the top.
       </p>
       <p>
-        {isOfficialTest ? "This is the challenge’s official test." : "This is a short run."}{" "}
+        {describeTest(props)}{" "}
         <button type="button" class="link" onClick={onToggleOfficialTest}>
           {isOfficialTest ? "Back to the short run" : "Run the official test"}
         </button>
@@ -173,6 +179,13 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
       )}
     </section>
   );
+}
+
+function describeTest({ isOfficialTest, hasOfficialOptions }: ProgramPanelProps): string {
+  if (!isOfficialTest) return "This is a short run.";
+  return hasOfficialOptions
+    ? "This is the challenge’s official test."
+    : "This is the official test, with your changes.";
 }
 
 function createProgramWorkspace(step: Step, version: string, isRealTime: boolean): Workspace {

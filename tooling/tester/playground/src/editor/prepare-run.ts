@@ -1,5 +1,5 @@
 import { createStoppedRun, type StoppedRun } from "@gossip-glomers/report/play";
-import { findBaselineSource } from "../lessons/baseline.ts";
+import { type BaselineNode, findBaselineNode } from "../lessons/baseline.ts";
 import { isStarterCode } from "../lessons/sources.ts";
 import { getStep } from "../lessons/steps.ts";
 import type { SimulateRequest } from "../worker/messages.ts";
@@ -27,14 +27,14 @@ export function prepareRun(workspace: Workspace): SimulateRequest | StoppedRun {
     options,
     seed,
     challengeId: step,
-    baselineCode: compileBaseline(workspace),
+    baseline: compileBaseline(workspace),
     isGrading: false,
   };
 }
 
-function compileBaseline(workspace: Workspace): string | null {
-  const source = findBaselineSource(workspace);
-  if (source === null) return null;
-  const result = compile(source);
-  return result.ok ? result.code : null;
+function compileBaseline(workspace: Workspace): BaselineNode | null {
+  const baseline = findBaselineNode(workspace);
+  if (baseline === null) return null;
+  const result = compile(baseline.code);
+  return result.ok ? { ...baseline, code: result.code } : null;
 }

@@ -22,9 +22,10 @@ function shorten(options: string): string {
 async function grade(
   stepId: string,
   code: string,
+  baseline?: string,
 ): Promise<{ failure: string | null; warning: string | null; condition: string | undefined }> {
   const step = getStep(stepId);
-  const workspace = { ...createWorkspace(step), code };
+  const workspace = { ...createWorkspace(step), code, baseline };
   function execute({ planned, options, seed }: GradingRun) {
     const settings = { options: planned?.kind === "official" ? shorten(options) : options, seed };
     return runWorkspace({ ...workspace, ...settings }, { isGrading: true, planned });
@@ -86,6 +87,21 @@ test.each<[step: string, habit: string, edit: Edit, warning: RegExp]>([
   ],
 ])("step %s only warns a node that %s, as the challenge's page allows it", async (step, _, edit, warning) => {
   expect(await grade(step, editSolution(step, edit))).toEqual({
+    failure: null,
+    warning: expect.stringMatching(warning),
+  });
+});
+
+test.each([
+  [
+    "has the same code",
+    "5c",
+    "5c",
+    /^This node is not more efficient than 5b: .* in 5b, which ran the same code\.$/,
+  ],
+  ["sends more messages", "5b", "5c", /^This node is not more efficient than 5b: .* in 5b\.$/],
+])("step 5c only warns a node that %s, as the terminal does", async (_, solution, baseline, warning) => {
+  expect(await grade("5c", editSolution(solution), editSolution(baseline))).toEqual({
     failure: null,
     warning: expect.stringMatching(warning),
   });

@@ -22,7 +22,7 @@ import {
 import { shellQuote } from "@gossip-glomers/engine";
 import type { Headline } from "@gossip-glomers/report";
 import { describeCloseVerdict } from "@gossip-glomers/report";
-import type { RunResponse } from "@gossip-glomers/report/play";
+import type { LimitResult, RunResponse } from "@gossip-glomers/report/play";
 import { createWorkspace, type RunSettings, type Workspace } from "../workspace/workspace.ts";
 import { isStarterCode } from "./sources.ts";
 import { getPart, getStep, type Step } from "./steps.ts";
@@ -84,6 +84,7 @@ export async function gradeStep(
       if (response === null) return null;
       latest = { run, response };
       warning ??= findWarning(response);
+      if (planned.kind === "official") warning ??= explainMissedComparison(response);
       const advice = isAdvisory(planned.name) ? describeFailure(response) : null;
       if (advice !== null) warning ??= { headline: advice, because: planned.difference ?? "" };
       // A stopped run, such as an endless loop, returns no evidence, so count it as a crash.
@@ -175,7 +176,17 @@ function findWarning(response: RunResponse): Headline | null {
 /** Explains the first lesson goal that the run missed. A missed goal is only a warning. */
 export function explainMissedGoal(response: RunResponse): Headline | null {
   if (response.kind === "stopped") return null;
-  for (const { violation, cause, isGoal } of response.limits) {
+  return explainFirstGoal(response.limits.filter(({ metric }) => metric === null));
+}
+
+/** Explains a missed comparison with another step. As in the terminal, only the official test's counts. */
+function explainMissedComparison(response: RunResponse): Headline | null {
+  if (response.kind === "stopped") return null;
+  return explainFirstGoal(response.limits.filter(({ metric }) => metric !== null));
+}
+
+function explainFirstGoal(limits: readonly LimitResult[]): Headline | null {
+  for (const { violation, cause, isGoal } of limits) {
     if (violation !== null && isGoal === true) return { headline: violation, because: cause };
   }
   return null;

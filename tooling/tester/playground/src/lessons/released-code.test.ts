@@ -1,4 +1,4 @@
-/** Links from earlier releases contain JavaScript. Their verdicts must not change. */
+/** Links from earlier releases contain JavaScript. Their runs must not change. */
 
 import type { FinishedRun } from "@gossip-glomers/report/play";
 import { expect, test } from "vitest";
@@ -27,7 +27,8 @@ test("the solution of 3c passes", async () => {
 });
 
 test("the starter code of 5c still does not beat 5b", async () => {
-  expect(describeFailure(await runLink(RELEASED_LINKS.starterOf5c))).toBe(
-    "2.86 messages per operation; you need less than the 2.86 of step 5b.",
+  const { limits } = await runLink(RELEASED_LINKS.starterOf5c);
+  expect(limits[0]?.violation).toBe(
+    "This node is not more efficient than 5b: 2.86 messages per operation, against 2.86 in our 5b, which ran the same code.",
   );
 });

@@ -16,9 +16,11 @@ function explainFailure(response: RunResponse): string | null {
   return limit === null ? describeFailure(response) : `${limit.headline} ${limit.because}`;
 }
 
-test.each(STEPS)("the starter code of step $id fails as its lesson says", async (step) => {
+test.each(STEPS)("the starter code of step $id falls short as its lesson says", async (step) => {
   const response = await runStep(step.id, getStarterCode(step));
-  expect(explainFailure(response)).toMatch(STARTER_FAILURES[step.id] ?? /^$/);
+  const missed =
+    response.kind === "finished" ? response.limits.find(({ violation }) => violation !== null) : null;
+  expect(explainFailure(response) ?? missed?.violation).toMatch(STARTER_FAILURES[step.id] ?? /^$/);
 });
 
 test("in step 3e, a full mesh passes too", async () => {

@@ -32,7 +32,7 @@ export const programRunner: Runner = {
       options,
       seed,
       challengeId: step,
-      baselineCode: null,
+      baseline: null,
       isGrading: false,
     };
   },

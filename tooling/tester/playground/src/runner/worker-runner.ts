@@ -124,6 +124,6 @@ function leavesMuchGarbage(request: RunRequest): boolean {
 }
 
 function explainTimeout(timeoutMs: number): StoppedRun {
-  const because = `It was stopped after ${timeoutMs / 1000} seconds without a result.`;
+  const because = `It was stopped after ${timeoutMs / 1000} seconds without a result. Press Run to try again.`;
   return createStoppedRun("The run took too long.", because);
 }

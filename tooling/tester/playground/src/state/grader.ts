@@ -9,6 +9,7 @@ import type { Condition } from "@gossip-glomers/challenges";
 import type { Headline } from "@gossip-glomers/report";
 import type { FinishedRun, LimitResult, RunResponse } from "@gossip-glomers/report/play";
 import { countGradingRuns, type GradingRun, gradeStep } from "../lessons/grading.ts";
+import { getStarterCode } from "../lessons/sources.ts";
 import { getStep } from "../lessons/steps.ts";
 import type { Runner } from "../runner/runner.ts";
 import { getDurationSeconds } from "../workspace/options.ts";
@@ -50,6 +51,11 @@ export function hasPassed({ passedRuns, totalRuns }: Grading): boolean {
   return passedRuns === totalRuns;
 }
 
+/** Whether a pass solves the step. It does not if the user has merely opened a link, or the step itself. */
+export function canSolve({ step, code, isLinkCode }: Submission): boolean {
+  return !isLinkCode && code !== getStarterCode(getStep(step));
+}
+
 export class Grader {
   readonly #runner: Runner;
   readonly #saved: SavedWork;
@@ -72,6 +78,11 @@ export class Grader {
     return isSavedAsPassed ? { ...createGrading(submission), passedRuns: 1, totalRuns: 1 } : null;
   }
 
+  /** Lets `follow` grade the submission again if it failed. A run may have timed out only because the machine was busy. */
+  forgetFailure(submission: Submission): void {
+    if (this.findGrading(submission)?.failure != null) this.#jobsByStep.delete(submission.step);
+  }
+
   follow(submission: Submission, mayPass: boolean): void {
     const previous = this.#jobsByStep.get(submission.step);
     if (previous !== undefined && !isSameSubmission(previous.grading, submission)) {
@@ -84,7 +95,7 @@ export class Grader {
     this.#jobsByStep.set(submission.step, job);
     const report = (grading: Grading): void => {
       job.grading = grading;
-      if (hasPassed(grading) && !grading.isLinkCode) {
+      if (hasPassed(grading) && canSolve(grading)) {
         this.#saved.savePassedCode(getStep(grading.step), grading.code);
       }
       this.#onChange();

@@ -180,14 +180,17 @@ class Browser {
         tab.runNow();
         break;
       case "reload":
-        if (!model.isLink && code === getStarterCode(getStep(step))) model.workspace = this.#getOwn(step);
+        if (!model.isLink && code === getStarterCode(getStep(step))) {
+          model.workspace = { ...model.workspace, code: this.#getOwn(step).code };
+        }
         await this.#reload(index, session.hash);
         break;
       case "share and reload": {
         const shown = this.#getExpectedWorkspace(model);
         const hash = await encodeLink(tab.screen.workspace);
+        session.recordSharedLink(hash);
         // Sharing a test's settings can give the link that is already open, whose state the tab then resumes.
-        if (hash !== session.hash) {
+        if (model.isLink && hash !== session.hash) {
           const isOwn = formatInputs(shown) === formatInputs(this.#withOwnBaseline(this.#getOwn(step)));
           this.#expectOpened(model, isOwn ? this.#getOwn(step) : shown, !isOwn);
         }
@@ -227,15 +230,14 @@ class Browser {
       const { workspace, run, grading } = tab.screen;
       const expected = this.#getExpectedWorkspace(model);
       expect(formatInputs(workspace), "the workspace on screen").toBe(formatInputs(expected));
+      expect(tab.session.link === "opened", "the notice about a link").toBe(model.isLink);
       if (run !== null) expect(readInputs(run.response), "the run's inputs").toBe(formatInputs(expected));
       if (grading === null) continue;
 
-      const graded = tab.session.isLinkCode ? model.workspace : this.#withOwnBaseline(model.workspace);
-      const isSolved = !tab.session.isLinkCode && saved.hasPassed(getStep(graded.step), graded.code);
-      // A step stays solved if its baseline improves. Grading begins with seed 1.
-      const passes = isPassing({ ...graded, seed: 1, ...(isSolved && { baseline: "wasteful" }) });
+      // Grading begins with seed 1.
+      const passes = isPassing({ ...model.workspace, seed: 1 });
       if (hasPassed(grading)) expect(passes, "the code deserves its pass").toBe(true);
-      if (grading.failure !== null) expect(isPassing({ ...graded, seed: 1 }), "the code passes").toBe(false);
+      if (grading.failure !== null) expect(passes, "the code passes").toBe(false);
     }
   }
 
@@ -281,7 +283,8 @@ class Browser {
   }
 
   #withOwnBaseline(workspace: Workspace): Workspace {
-    const baseline = workspace.step === "5c" ? this.#storage.items.get("glomers passed 5b") : undefined;
+    const solutions = workspace.step === "5c" ? this.#storage.openTab().listPassedCode(getStep("5b")) : [];
+    const baseline = solutions.find((code) => code !== workspace.code) ?? solutions[0];
     return { ...workspace, baseline };
   }
 }

@@ -68,6 +68,8 @@ export class Tab {
   }
 
   runNow(): void {
+    // A preview shows the failed run, so its failure must stay on screen.
+    if (!this.session.isPreview) this.#grader.forgetFailure(this.session.submission);
     this.#liveRun.runNow();
   }
 

@@ -3,6 +3,7 @@
 import type { PlannedRun } from "@gossip-glomers/challenges";
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
 import type { RunResponse } from "@gossip-glomers/report/play";
+import type { BaselineNode } from "../lessons/baseline.ts";
 
 /** Runs a user's node in the simulator, and checks the run. */
 export interface SimulateRequest {
@@ -16,8 +17,8 @@ export interface SimulateRequest {
   readonly seed: number;
   /** The challenge whose limits apply, such as `3d`. */
   readonly challengeId: string | null;
-  /** The compiled node to compare with, if a limit is relative to another step. */
-  readonly baselineCode: string | null;
+  /** The compiled node to compare with, if the step has one. */
+  readonly baseline: BaselineNode | null;
   /** Grading runs are allowed to take longer. A valid grading run returns no trace. */
   readonly isGrading: boolean;
   /** Set if this is one of the challenge's runs. The response then includes `evidence`. */

@@ -187,7 +187,7 @@ async function explainRun(
   const findings = data.findings.map((finding) => renderFinding(limitCases(finding), wording));
 
   const officialLimits = await evaluateLimits(
-    { ...request, wording, measureBaseline: (metric) => measureBaseline(request, metric) },
+    { ...request, wording, measureBaseline: () => measureBaseline(request, result) },
     result,
   );
   const limits = [...officialLimits, ...evaluateRules(request.challengeId, result, wording)];

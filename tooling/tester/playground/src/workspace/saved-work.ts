@@ -4,6 +4,7 @@
  *     glomers step                  the step that was open last
  *     glomers editor STEP           the code with which the step opens, which may be our solution
  *     glomers settings STEP         the user's options and seed, or `null` for the step's defaults
+ *     glomers hints STEP            the number of revealed hints
  *     glomers passed STEP           the last code that passed grading
  *     glomers version STEP ID       one version of the user's code, or code that passed if ID starts with `passed-`
  *
@@ -85,6 +86,15 @@ export class SavedWork {
     // Do not store the defaults, because a later release may change them.
     const settings = isSameSettings({ options, seed }, createWorkspace(step)) ? null : { options, seed };
     this.#storage.set(`glomers settings ${step.id}`, JSON.stringify(settings));
+  }
+
+  loadHintCount(step: Step): number {
+    const count = Number(this.#get("hints", step));
+    return Number.isInteger(count) && count > 0 ? count : 0;
+  }
+
+  saveHintCount(step: Step, count: number): void {
+    this.#storage.set(`glomers hints ${step.id}`, String(count));
   }
 
   /** Returns null if the step is not solved. */

@@ -165,6 +165,42 @@ test("a link's code is someone else's until it is edited, unless the user wrote 
   expect(session.isLinkCode).toBe(true);
 });
 
+test("a tab that shows the starter code keeps its own settings when it reloads", async () => {
+  const saved = new FakeStorage().openTab();
+  const tabStorage = createTabStorage();
+  (await open(saved, "#3c", tabStorage)).changeSettings({ seed: 5 });
+  (await open(saved)).changeSettings({ seed: 6 });
+  expect((await open(saved, "#3c", tabStorage)).workspace.seed).toBe(5);
+});
+
+test("after Share and any number of reloads, the code is still the user's own", async () => {
+  const saved = new FakeStorage().openTab();
+  const tabStorage = createTabStorage();
+  const session = await open(saved, "#3c", tabStorage);
+  session.editCode("// mine");
+  (await open(saved)).editCode("// another tab");
+  const link = await encodeLink(session.workspace);
+  session.recordSharedLink(link);
+  await open(saved, link, tabStorage);
+  const reloaded = await open(saved, link, tabStorage);
+  expect([reloaded.link, reloaded.workspace.code]).toEqual([null, "// mine"]);
+
+  reloaded.editCode("// mine, edited");
+  const reopened = await open(saved, link, tabStorage);
+  expect([reopened.link, reopened.workspace.code]).toEqual(["opened", "// mine"]);
+});
+
+test("5c is compared with the first solution of 5b that has other code", async () => {
+  const saved = new FakeStorage().openTab();
+  const session = await open(saved, "#5c");
+  session.editCode("// leader");
+  saved.savePassedCode(getStep("5b"), "// leader");
+  expect(session.submission.baseline).toBe("// leader");
+  saved.savePassedCode(getStep("5b"), "// store");
+  saved.savePassedCode(getStep("5b"), "// leader");
+  expect(session.submission.baseline).toBe("// store");
+});
+
 test("settings survive a reload, and neither a preview nor a link changes them", async () => {
   const saved = new FakeStorage().openTab();
   const mine = { options: "-w broadcast --latency 77", seed: 4 };

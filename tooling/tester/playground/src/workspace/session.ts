@@ -60,10 +60,18 @@ export class Session {
     this.#saved = saved;
     this.#tabStorage = tabStorage;
     this.#workspace = initial.workspace;
-    const resumed = parseTabState(tabStorage.get(TAB_KEY), initial.hash);
-    // A tab that only showed the starter code opens the work of other tabs instead.
-    const isBlank = initial.link === null && resumed?.code === getStarterCode(this.#step);
-    this.open(initial, isBlank ? null : resumed);
+    const { hash, sharedHash, state } = parseStoredTab(tabStorage.get(TAB_KEY)) ?? {};
+    if (state !== undefined && sharedHash === initial.hash) {
+      this.open({ workspace: saved.loadWorkspace(this.#step), link: null, hash: this.hash }, state);
+      this.recordSharedLink(initial.hash);
+    } else if (state === undefined || hash !== initial.hash) {
+      this.open(initial);
+    } else if (initial.link === null && state.code === getStarterCode(this.#step)) {
+      // A tab that only showed the starter code opens the code of other tabs, but keeps its own settings.
+      this.open(initial, { ...state, code: initial.workspace.code });
+    } else {
+      this.open(initial, state);
+    }
   }
 
   get workspace(): Workspace {
@@ -71,7 +79,7 @@ export class Session {
     return { ...workspace, ...this.#preview?.settings };
   }
 
-  /** Code that can solve the step must beat the user's own baseline, even if it began as a link. */
+  /** Code that can solve the step is compared with the user's own baseline, even if it began as a link. */
   get submission(): Submission {
     const { isLinkCode } = this;
     const { step, code, baseline } = isLinkCode ? this.#workspace : this.#withOwnBaseline(this.#workspace);
@@ -117,7 +125,7 @@ export class Session {
     if (link !== "opened") {
       this.#source = { link };
     } else if (resumed === null && isSameWorkspace(workspace, own)) {
-      // Share puts such a link in the URL.
+      // The user has opened their own link, for example in a new tab.
       this.#source = { link: null };
     } else {
       const isKnown = code === own.code || this.#saved.findVersion(this.#step, code) !== null;
@@ -162,6 +170,11 @@ export class Session {
     this.#saveTabState();
   }
 
+  /** Notes that Share has put a link in the URL, so that a reload does not mistake it for someone else's. */
+  recordSharedLink(hash: string): void {
+    if (this.link !== "opened") this.#saveTabState(hash);
+  }
+
   /** @param endsOnEdit whether the run is unsuitable for repeating after every edit */
   startPreview({ options, seed, baseline }: Preview["settings"], endsOnEdit: boolean): void {
     this.#preview = { settings: { options, seed, baseline }, endsOnEdit };
@@ -172,7 +185,7 @@ export class Session {
   }
 
   #withOwnBaseline(workspace: Workspace): Workspace {
-    return { ...workspace, baseline: findOwnBaseline(workspace.step, this.#saved) };
+    return { ...workspace, baseline: findOwnBaseline(workspace, this.#saved) };
   }
 
   #saveCode(): void {
@@ -184,9 +197,9 @@ export class Session {
     this.#saveTabState();
   }
 
-  #saveTabState(): void {
+  #saveTabState(sharedHash?: string): void {
     const { code, options, seed } = this.#workspace;
-    this.#tabStorage.set(TAB_KEY, JSON.stringify({ hash: this.hash, code, options, seed }));
+    this.#tabStorage.set(TAB_KEY, JSON.stringify({ hash: this.hash, sharedHash, code, options, seed }));
   }
 
   #startRevision(): void {
@@ -219,10 +232,18 @@ export class Session {
 
 type TabState = Pick<Workspace, "code" | "options" | "seed">;
 
-/** Returns null unless the state is well formed, and was saved at this URL. */
-function parseTabState(json: string | null, currentHash: string): TabState | null {
+interface StoredTab {
+  readonly state: TabState;
+  /** The URL fragment at which the state was saved. */
+  readonly hash: unknown;
+  /** The link that Share made of the state. */
+  readonly sharedHash: unknown;
+}
+
+/** Returns null unless the state is well formed. */
+function parseStoredTab(json: string | null): StoredTab | null {
   const settings = parseSettings(json);
   if (json === null || settings === null) return null;
-  const { hash, code }: Record<string, unknown> = JSON.parse(json);
-  return hash === currentHash && typeof code === "string" ? { ...settings, code } : null;
+  const { hash, sharedHash, code }: Record<string, unknown> = JSON.parse(json);
+  return typeof code === "string" ? { state: { ...settings, code }, hash, sharedHash } : null;
 }

@@ -1,17 +1,20 @@
 /** Compares a run with the official limits of its challenge. */
 
 import {
+  type Baseline,
+  beatsBaseline,
+  describeBaseline,
+  describeMeasure,
   formatMetric,
   isWithinBound,
   type MetricName,
   type Metrics,
-  type Requirement,
   readReportedMetrics,
 } from "@gossip-glomers/challenges";
 import { explainLatency, explainMessageCost, type RenderOptions, render } from "@gossip-glomers/diagnostics";
 import { type RunResult, splitShellWords } from "@gossip-glomers/engine";
 import type { Run } from "@gossip-glomers/trace";
-import { getOfficialLimits, LIMIT_WORDING } from "./limits.ts";
+import { type Comparison, createUnmeasuredComparison, getOfficialLimits, LIMIT_WORDING } from "./limits.ts";
 import type { LimitResult } from "./response.ts";
 
 interface LimitContext {
@@ -20,8 +23,8 @@ interface LimitContext {
   /** The run's arguments of `glomers test`. */
   readonly options: string;
   readonly wording?: RenderOptions;
-  /** Measures an earlier step's solution. Without it, limits that are relative to that step are skipped. */
-  readonly measureBaseline?: (metric: MetricName) => Promise<number | undefined>;
+  /** Runs an earlier step's solution. Without this function, the comparison with that step is skipped. */
+  readonly measureBaseline?: () => Promise<Baseline | null>;
 }
 
 export async function evaluateLimits(
@@ -35,16 +38,23 @@ export async function evaluateLimits(
   const limits: LimitResult[] = [];
   for (const requirement of getOfficialLimits(context.challengeId)) {
     const metric = requirement.measure;
-    const bound = "than" in requirement ? requirement.than : await context.measureBaseline?.(metric);
     const value = metrics.get(metric);
+    if ("lessThanPart" in requirement) {
+      if (context.measureBaseline === undefined) continue;
+      const baseline = limitsApply ? await context.measureBaseline() : null;
+      limits.push(evaluateComparison(requirement, value ?? null, baseline));
+      continue;
+    }
     const wording = LIMIT_WORDING[metric];
-    if (value == null || bound === undefined || wording === undefined) continue;
+    if (value == null || wording === undefined) continue;
 
+    const bound = requirement.than;
     const digits = chooseDigits(metric, value, bound);
     const boundText = formatMetric(metric, bound, digits);
     const valueText = formatMetric(metric, value, digits);
     const isViolated = limitsApply && !isWithinBound(requirement, value, bound);
-    const rule = describeRule(requirement, boundText, value === bound);
+    // A tie fails, but "30; the limit is 30" would sound like a pass.
+    const rule = value === bound ? `you need less than ${boundText}` : `the limit is ${boundText}`;
     limits.push({
       metric,
       text: wording.describeLimit(boundText),
@@ -66,10 +76,23 @@ function chooseDigits(metric: MetricName, value: number, bound: number): number 
   return lookEqual && value !== bound ? 9 : digits;
 }
 
-function describeRule(requirement: Requirement, boundText: string, isTie: boolean): string {
-  const bound = "than" in requirement ? boundText : `the ${boundText} of step ${requirement.lessThanPart}`;
-  // A tie fails, but "30; the limit is 30" would sound like a pass.
-  return isTie ? `you need less than ${bound}` : `the limit is ${bound}`;
+function evaluateComparison(
+  comparison: Comparison,
+  value: number | null,
+  baseline: Baseline | null,
+): LimitResult {
+  const { measure, means } = comparison;
+  const unmeasured = createUnmeasuredComparison(comparison);
+  const bound = baseline?.metrics.get(measure);
+  if (value === null || baseline === null || bound == null) return unmeasured;
+  const digits = chooseDigits(measure, value, bound);
+  const measured = {
+    ...unmeasured,
+    value: `${formatMetric(measure, value, digits)} against ${formatMetric(measure, bound, digits)}`,
+  };
+  if (beatsBaseline(value, bound, baseline)) return measured;
+  const figures = `${describeMeasure(measure, value)}, ${describeBaseline(measure, bound, baseline)}`;
+  return { ...measured, violation: `This node is not ${means}: ${figures}.` };
 }
 
 /** Only broadcast runs can be analysed, by following their values from node to node. */

@@ -33,13 +33,25 @@ export function getOfficialLimits(challengeId: string | null): readonly Requirem
   return PARTS.find(({ id }) => id === challengeId)?.limit ?? [];
 }
 
-/** Lists the limits to show before the first run. Skips limits that depend on another step's result. */
+export type Comparison = Extract<Requirement, { lessThanPart: string }>;
+
+/** A comparison with another step is only a goal, because it never fails a part. */
+export function createUnmeasuredComparison({ measure, means }: Comparison): LimitResult {
+  const text = `${means}, in messages per operation (client request)`;
+  return { metric: measure, text, isGoal: true, value: null, violation: null, cause: "" };
+}
+
+/** Lists the limits to show before the first run. */
 export function listUnmeasuredLimits(challengeId: string): readonly LimitResult[] {
   const limits: LimitResult[] = [];
   for (const requirement of getOfficialLimits(challengeId)) {
+    if ("lessThanPart" in requirement) {
+      limits.push(createUnmeasuredComparison(requirement));
+      continue;
+    }
     const metric = requirement.measure;
     const wording = LIMIT_WORDING[metric];
-    if (wording === undefined || !("than" in requirement)) continue;
+    if (wording === undefined) continue;
     const text = wording.describeLimit(formatMetric(metric, requirement.than));
     limits.push({ metric, text, value: null, violation: null, cause: "" });
   }

@@ -49,7 +49,7 @@ export interface LimitResult {
   readonly check?: Check;
   /** The limit, in words. */
   readonly text: string;
-  /** Whether this is only a goal of the lesson, which a node may miss and still solve the step. */
+  /** Whether this is only a goal, which a node may miss and still solve the step. */
   readonly isGoal?: boolean;
   /** The measured value. Null if the limit does not apply, because the run is invalid or has a partition. */
   readonly value: string | null;
