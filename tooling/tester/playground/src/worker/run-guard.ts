@@ -4,7 +4,7 @@
  */
 import type { Check } from "@gossip-glomers/challenges";
 import { explainStorm, renderFinding } from "@gossip-glomers/diagnostics";
-import { explainStop, StallDetector } from "@gossip-glomers/engine/watchdog";
+import { explainStop } from "@gossip-glomers/engine/watchdog";
 import { createStoppedRun, type LineNote, type StoppedRun } from "@gossip-glomers/report/play";
 import {
   bodyField,
@@ -20,13 +20,17 @@ import type { LineTracker } from "./line-tracker.ts";
 import type { SimulateRequest } from "./messages.ts";
 import { chooseWording } from "./wording.ts";
 
-/** No working node makes this many calls and loop iterations between two trace events. */
-const MAX_STEPS_BETWEEN_EVENTS = 10_000_000;
+/** No working node makes this many calls and loop iterations without progress. */
+const MAX_STALLED_STEPS = 10_000_000;
+/** Logging is slow, so code that logs would time out before it reached the limit on steps. */
+const MAX_STALLED_LOG_LINES = 50_000;
+/** A call may exceed those limits by this much, so that a loop is stopped at its own line, and not at a call in it. */
+const CALL_MARGIN = 1000;
 /**
  * Stops code that catches its own bug and retries forever. The limit is low enough to trigger before the
  * stack overflows.
  */
-const MAX_CAUGHT_ERRORS_BETWEEN_EVENTS = 500;
+const MAX_STALLED_CAUGHT_ERRORS = 500;
 /**
  * More events would fill a phone's memory. An inefficient node produces about 400,000 in an official test.
  */
@@ -45,6 +49,10 @@ const EVENTS_PER_TIMEOUT_CHECK = 1000;
 
 const NANOSECONDS_PER_SECOND = 1e9;
 
+function createStall(): { steps: number; logLines: number; caughtErrors: number } {
+  return { steps: 0, logLines: 0, caughtErrors: 0 };
+}
+
 export class RunGuard {
   readonly #request: SimulateRequest;
   readonly #lines: LineTracker;
@@ -52,12 +60,12 @@ export class RunGuard {
   readonly #onStop: (stopped: StoppedRun) => void;
   readonly #startedAtMs = performance.now();
   readonly #events: TraceEvent[] = [];
+  #logLineCount = 0;
   #notSupportedCount = 0;
   #stopError: Error | null = null;
 
-  // Both counters reset on every trace event, because an event shows that the code is making progress.
-  readonly #steps = new StallDetector(MAX_STEPS_BETWEEN_EVENTS);
-  readonly #caughtErrors = new StallDetector(MAX_CAUGHT_ERRORS_BETWEEN_EVENTS);
+  /** What the code has done since it last made progress. */
+  #stall = createStall();
   #hasLooped = false;
   readonly #iterationsByLine: Uint32Array;
 
@@ -79,27 +87,35 @@ export class RunGuard {
     const iterations = (this.#iterationsByLine[line] ?? 0) + 1;
     this.#iterationsByLine[line] = iterations;
     this.#hasLooped = true;
-    if (!this.#steps.observe(this.#events.length, 1)) return;
+    this.#stall.steps += 1;
+    if (!this.#isEndless(0)) return;
     const [headline, because] = explainStop({ kind: "loop", line, iterations });
     this.#stop(createStoppedRun(headline, because, line), "stopped");
   }
 
   /** Counts a call as a step. This catches endless async recursion, which never overflows the stack. */
   countCall(line: number): void {
-    if (!this.#steps.observe(this.#events.length, 1)) return;
-    const [headline, because] = explainStop({ kind: "calls", line, steps: MAX_STEPS_BETWEEN_EVENTS });
+    this.#stall.steps += 1;
+    if (!this.#isEndless(CALL_MARGIN)) return;
+    const steps = Number(this.#stall.steps.toPrecision(1));
+    const [headline, because] = explainStop({ kind: "calls", line, steps });
     this.#stop(createStoppedRun(headline, because, line), "stopped");
   }
 
   countCaughtError(error: unknown): void {
-    if (!this.#caughtErrors.observe(this.#events.length, 1)) return;
+    this.#stall.caughtErrors += 1;
+    if (this.#stall.caughtErrors < MAX_STALLED_CAUGHT_ERRORS) return;
     this.#stopAtNote(this.#errors.explainRetried(error));
   }
 
   countEvent(event: TraceEvent): void {
+    // Every event shows progress, except for a log line before which no simulated time has passed.
+    if (event.kind !== "log" || event.at !== this.#events.at(-1)?.at) this.#recordProgress();
     this.#events.push(event);
-    if (this.#hasLooped) this.#iterationsByLine.fill(0);
-    this.#hasLooped = false;
+    if (event.kind === "log") {
+      this.#logLineCount += 1;
+      this.#stall.logLines += 1;
+    }
     if (event.kind === "send" && !involvesClient(event) && bodyField(event, "code") === NOT_SUPPORTED) {
       this.#notSupportedCount += 1;
       if (this.#notSupportedCount >= MAX_NOT_SUPPORTED_REPLIES) this.#stopForMissingHandler(event);
@@ -112,6 +128,18 @@ export class RunGuard {
   /** Stops the run without a verdict, because the failure would say nothing about the node. */
   stopForMissingFeature(error: Error): never {
     this.#stop(explainMissingFeature(error));
+  }
+
+  #recordProgress(): void {
+    this.#stall = createStall();
+    if (this.#hasLooped) this.#iterationsByLine.fill(0);
+    this.#hasLooped = false;
+  }
+
+  #isEndless(margin: number): boolean {
+    const { steps, logLines } = this.#stall;
+    // Count at most one line per step, because a single call may log a long text.
+    return steps >= MAX_STALLED_STEPS + margin || Math.min(steps, logLines) >= MAX_STALLED_LOG_LINES + margin;
   }
 
   /**
@@ -160,7 +188,10 @@ export class RunGuard {
     const maxEvents = this.#request.isGrading
       ? MAX_EVENTS.grading
       : Math.min(MAX_EVENTS.shortRun, MAX_EVENTS_PER_SIMULATED_SECOND * (1 + simulatedSeconds));
-    return this.#events.length >= maxEvents;
+    if (this.#events.length < maxEvents) return false;
+    // The simulator limits the logs itself. They count only if the node has thrown an error, which they may repeat.
+    const hasThrown = this.#stopError === null && this.#errors.stormNote !== null;
+    return hasThrown || this.#events.length - this.#logLineCount >= maxEvents;
   }
 
   #hasTimedOut(): boolean {

@@ -137,6 +137,24 @@ test.each([
     line: 6,
   },
   {
+    name: "an endless loop that logs",
+    code: createEchoNode('while (true) {\nconsole.log("hi");\n}'),
+    text: /loop does not seem to end/,
+    line: 6,
+  },
+  {
+    name: "endless asynchronous recursion that logs",
+    code: createEchoNode("async function f(n) { try { await null; console.log(n); f(n); } catch {} } f(1);"),
+    text: /code does not seem to end/,
+    line: 6,
+  },
+  {
+    name: "an error that is caught, logged and retried",
+    code: createEchoNode('for (;;) try { hello(); } catch { console.log("again"); }'),
+    text: /^hello is not defined$/,
+    line: 6,
+  },
+  {
     name: "endless asynchronous recursion",
     code: createEchoNode("async function f(n) { try { await null; f(n); } catch {} } f(1);"),
     text: /code does not seem to end/,
@@ -259,6 +277,13 @@ test.each([
   const note =
     response.kind === "finished" ? response.error : { text: response.headline, line: response.line };
   expect(note).toEqual({ text: expect.stringMatching(text), line });
+});
+
+test("log lines do not count as messages", async () => {
+  const code = createEchoNode("for (let i = 0; i < 30_000; i++) console.log(i);");
+  const options = "-w echo --node-count 1 --time-limit 1 --rate 1 --no-final-phase";
+  const response = await runWorkspace({ step: "1", code, options, seed: 1 });
+  expect(response.kind === "stopped" ? response.headline : response.kind).toBe("finished");
 });
 
 test("options cannot put a build command into the line that repeats the run", async () => {
