@@ -59,7 +59,8 @@ export const check = defineCommand({
 
 Exit codes (of the worst run, if there are several):
   0 valid   1 invalid, or it failed its challenge   2 unknown
-  254 bad arguments, or a run cannot be read   255 the test crashed`,
+  254 bad arguments, or a run cannot be read   255 the test crashed
+In a folder, runs that Maelstrom aborted before storing a history count only if no run has a history.`,
   read: ({ operands, values: { page, json, ...settings } }): CheckOptions => ({
     paths: operands,
     settings,

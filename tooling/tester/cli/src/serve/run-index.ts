@@ -1,23 +1,29 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { dirname, join, relative, sep } from "node:path";
 import type { RunProgress } from "@gossip-glomers/engine/data";
-import { readJudgedRun, readShrunkRun } from "@gossip-glomers/engine/stored";
+import { readJudgedRun, readShrunkRun, SHRUNK_FOLDER } from "@gossip-glomers/engine/stored";
 import { summarizeProgress, summarizeRun } from "@gossip-glomers/report";
 import type { ListedRun } from "@gossip-glomers/report/html";
 import { measureRun } from "@gossip-glomers/runner/memory/admit-run";
 import { findCurrentRun } from "@gossip-glomers/runner/store/find-runs";
-import { readStoredSummary } from "@gossip-glomers/runner/store/page-file";
+import { PAGE_FILE, readStoredSummary } from "@gossip-glomers/runner/store/page-file";
 import { readBytes } from "@gossip-glomers/trace/file-system";
 import { disk, findRuns } from "@gossip-glomers/trace/store";
 
-/**
- * Assume that a run was killed if its history has not grown for this long. This must exceed the 10 s recovery
- * phase.
- */
+/** Assume that a run was killed if it has written nothing for this long. This must exceed the 10 s recovery phase. */
 const MAX_SILENCE_MS = 15_000;
 
 /** Enough of a history's end to contain its last operation. */
 const EXCERPT_BYTES = 8000;
+
+/** The files that grow during a run. Maelstrom writes its history only at the end, but logs each operation. */
+const GROWING_FILES = ["history.edn", "jepsen.log"];
+
+/**
+ * The paths in a run's folder whose change may change its status. A run keeps changing after its results are
+ * stored, for example when it is shrunk. The folder itself changes whenever a file is added or replaced.
+ */
+const WATCHED_PATHS = [".", ...GROWING_FILES, "results.edn", PAGE_FILE, SHRUNK_FOLDER];
 
 type RunStatus = ListedRun["status"];
 
@@ -27,7 +33,7 @@ type RunStatus = ListedRun["status"];
  */
 export class RunIndex {
   readonly #store: string;
-  /** `version` changes when a run that had not finished writes more. */
+  /** A status is reused until the run's `version` changes. */
   readonly #cache = new Map<string, { readonly version: string; readonly status: RunStatus }>();
 
   /** @param store - an absolute path, which need not exist yet */
@@ -62,15 +68,16 @@ export class RunIndex {
   }
 
   #toName(directory: string): string {
-    return relative(this.#store, directory).split(sep).join("/");
+    // If the user has named a single run, such as `store/latest`, it gets the name that it has in its store.
+    const name = relative(this.#store, directory) || relative(findStore(directory), realpathSync(directory));
+    return name.split(sep).join("/");
   }
 
   async #readStatus(directory: string, mayCheck: boolean): Promise<RunStatus> {
-    const cached = this.#cache.get(directory);
-    if (cached?.version === FINISHED && cached.status !== UNCHECKED) return cached.status;
-    const version = readVersion(directory);
-    const progress = version === FINISHED ? null : readProgress(directory, this.#store);
+    const progress = readProgress(directory);
     if (progress !== null) return summarizeProgress(progress);
+    const cached = this.#cache.get(directory);
+    const version = readVersion(directory);
     let status = cached?.version === version ? cached.status : (readStoredSummary(directory) ?? UNCHECKED);
     if (status === UNCHECKED && mayCheck) status = await checkRun(directory);
     this.#cache.set(directory, { version, status });
@@ -78,13 +85,16 @@ export class RunIndex {
   }
 }
 
-const FINISHED = "finished";
 const UNCHECKED: RunStatus = { outcome: "unchecked", headline: "" };
 
 function readVersion(directory: string): string {
-  if (existsSync(join(directory, "results.edn"))) return FINISHED;
-  const files = ["jepsen.log", "history.edn"].map((name) => join(directory, name));
-  return files.map((file) => statSync(file, { throwIfNoEntry: false })?.size).join();
+  const stats = WATCHED_PATHS.map((path) => statSync(join(directory, path), { throwIfNoEntry: false }));
+  return JSON.stringify(stats.map((stat) => [stat?.ino, stat?.size, stat?.mtimeMs]));
+}
+
+/** A run's folder is `<store>/<workload>/<timestamp>`. */
+function findStore(directory: string): string {
+  return dirname(dirname(realpathSync(directory)));
 }
 
 async function checkRun(directory: string): Promise<RunStatus> {
@@ -98,16 +108,21 @@ async function checkRun(directory: string): Promise<RunStatus> {
 }
 
 /** Returns null unless the run is in progress. */
-export function readProgress(directory: string, store: string): RunProgress | null {
-  const history = join(directory, "history.edn");
+export function readProgress(directory: string): RunProgress | null {
   const isRunning =
-    findCurrentRun(store) === realpathSync(directory) &&
-    readVersion(directory) !== FINISHED &&
-    existsSync(history) &&
-    Date.now() - statSync(history).mtimeMs <= MAX_SILENCE_MS;
+    !existsSync(join(directory, "results.edn")) &&
+    GROWING_FILES.some((name) => hasChangedRecently(join(directory, name))) &&
+    findCurrentRun(findStore(directory)) === realpathSync(directory);
   if (!isRunning) return null;
+  const history = join(directory, "history.edn");
+  if (!existsSync(history)) return { elapsed: null };
   const elapsedNs = [...readTail(history, EXCERPT_BYTES).matchAll(/:time (\d+)/g)].at(-1)?.[1];
   return { elapsed: elapsedNs === undefined ? null : Number(elapsedNs) };
+}
+
+function hasChangedRecently(file: string): boolean {
+  const stat = statSync(file, { throwIfNoEntry: false });
+  return stat !== undefined && Date.now() - stat.mtimeMs <= MAX_SILENCE_MS;
 }
 
 /** A run's name is `<workload>/<timestamp>`. */

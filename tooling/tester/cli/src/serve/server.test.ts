@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { readSummary } from "@gossip-glomers/report";
 import { renderRunRows } from "@gossip-glomers/report/html";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { createStoreServer } from "./server.ts";
 
 const STORED = join(MAELSTROM_RUNS, "echo/012");
@@ -98,6 +98,19 @@ describe("glomers serve", () => {
       rmSync(folder, { recursive: true }),
     );
     expect(reply).toEqual({ status: 200, text: "stored" });
+  });
+
+  it("links each report back to the list", async () => {
+    expect((await sendRequest("/run/echo/1/")).text).toMatch(/<body><nav [^>]*><a href="\/"/);
+  });
+
+  it("says in the row and on the page which consistency model it assumed for a run without a log", async () => {
+    const folder = join(root, "store/txn/1");
+    cpSync(join(MAELSTROM_RUNS, "txn-rw-register/001"), folder, { recursive: true });
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const assumed = readSummary((await sendRequest("/run/txn/1/")).text)?.assumed;
+    expect(assumed).toContain("strict-serializable");
+    expect((await sendRequest("/rows?check=txn/1")).text).toContain(assumed);
   });
 
   it("escapes HTML in the name of a run", async () => {

@@ -7,8 +7,14 @@
 import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import { join } from "node:path";
+import type { RunProgress } from "@gossip-glomers/engine/data";
 import { hasFormerDefaults, readJudgedRun } from "@gossip-glomers/engine/stored";
-import { renderRunList, renderRunRows } from "@gossip-glomers/report/html";
+import {
+  addLinkToRunList,
+  renderProgressPage,
+  renderRunList,
+  renderRunRows,
+} from "@gossip-glomers/report/html";
 import { measureRun } from "@gossip-glomers/runner/memory/admit-run";
 import { PAGE_FILE, readStoredSummary } from "@gossip-glomers/runner/store/page-file";
 import { renderRunPage } from "@gossip-glomers/runner/store/write-page";
@@ -44,7 +50,7 @@ export function createStoreServer({ store, displayName, allowedHosts }: StoreSer
       const encodedName = /^\/run\/(.+?)\/?$/s.exec(path)?.[1];
       const directory = encodedName === undefined ? null : runs.find(decodeURIComponent(encodedName));
       if (directory === null) return respond(response, 404, "Run not found.");
-      respond(response, 200, await loadPage(directory, store));
+      respond(response, 200, addLinkToRunList(await loadPage(directory)));
     } catch (error) {
       const status = error instanceof URIError ? 400 : 500;
       respond(response, status, error instanceof Error ? error.message : String(error));
@@ -53,9 +59,9 @@ export function createStoreServer({ store, displayName, allowedHosts }: StoreSer
 }
 
 /** Returns the stored page, or renders one. A symbolic link is ignored, as it may lead out of the store. */
-async function loadPage(directory: string, store: string): Promise<string> {
-  const progress = readProgress(directory, store);
-  if (progress !== null) return renderRunPage(directory, { ...readJudgedRun(directory, disk), progress });
+async function loadPage(directory: string): Promise<string> {
+  const progress = readProgress(directory);
+  if (progress !== null) return renderRunningPage(directory, progress);
   const path = join(directory, PAGE_FILE);
   const isStored = existsSync(path) && lstatSync(path).isFile();
   const render = (): string => renderRunPage(directory, readJudgedRun(directory, disk));
@@ -69,5 +75,14 @@ async function loadPage(directory: string, store: string): Promise<string> {
   } catch {
     // Fall back to the stored page, which embeds the trace and so works even if other files are corrupt.
     return readFileSync(path, "utf8");
+  }
+}
+
+function renderRunningPage(directory: string, progress: RunProgress): string {
+  try {
+    return renderRunPage(directory, { ...readJudgedRun(directory, disk), progress });
+  } catch {
+    // A file may be half written. If it is still malformed once the run has ended, the page reports it then.
+    return renderProgressPage(progress);
   }
 }

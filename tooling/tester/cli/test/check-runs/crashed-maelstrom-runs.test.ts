@@ -385,6 +385,10 @@ describe("a store with a finished run and a crashed one", () => {
     expect(out).toContain("1 of 1 stored verdicts agree with ours. 1 run has no verdict to compare.");
   });
 
+  test("exits with the code of the crashed one, if that run is named", async () => {
+    expect((await check(createMixedStore(), "store/echo/2")).code).toBe(255);
+  });
+
   test("has both in JSON", async () => {
     const { code, out } = await check(createMixedStore(), "store", true);
     expect([code, JSON.parse(out)]).toMatchObject([0, [{ valid: true }, { valid: "unknown" }]]);

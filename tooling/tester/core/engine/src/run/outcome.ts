@@ -129,6 +129,8 @@ export interface JudgedRun
   readonly part?: StoredPart | null;
   /** Set if these results replace the stored ones, for example because the run was checked with other options. */
   readonly isRejudged?: true;
+  /** Says which settings were assumed for a stored run that does not record them. Omitted if there are none. */
+  readonly assumed?: readonly Phrase[];
   /** Set if Maelstrom stored the history. `valid` is null if it stored no results. */
   readonly maelstrom?: { readonly valid: Validity | null; readonly failedAnalysis: readonly Phrase[] };
   /** The arguments of `maelstrom test`, if Maelstrom made the run and recorded them. */

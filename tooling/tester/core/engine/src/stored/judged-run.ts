@@ -46,6 +46,7 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
   const getFindings = lazily(() =>
     checked.findings.filter((finding) => checked.isBareHistory || isAboutRun(finding)),
   );
+  const assumed = checked.isBareHistory ? [] : config.assumed.map(({ headline }) => headline);
   return {
     get header() {
       return getHeader();
@@ -61,6 +62,7 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     },
     interrupted: typeof stored?.interrupted === "string" ? stored.interrupted : null,
     part,
+    ...(assumed.length > 0 && { assumed }),
     ...(maelstrom !== undefined && { maelstrom }),
     ...(checked.comparison !== null && !checked.repeatsStoredResults && { isRejudged: true }),
     get again() {

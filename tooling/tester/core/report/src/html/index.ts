@@ -1,4 +1,10 @@
 /** Renders self-contained HTML documents. Node only. */
 export { readTitle } from "./document.ts";
-export { type ListedRun, renderRunList, renderRunRows } from "./run-list.ts";
+export {
+  addLinkToRunList,
+  type ListedRun,
+  renderProgressPage,
+  renderRunList,
+  renderRunRows,
+} from "./run-list.ts";
 export { renderPage } from "./run-page.ts";

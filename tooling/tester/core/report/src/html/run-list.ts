@@ -1,5 +1,7 @@
 /** Renders the index page of `glomers serve`: a table of the runs in a store, with links to their pages. */
-import { describeInOneLine, type RunSummary } from "../summary/run-summary.ts";
+import type { RunProgress } from "@gossip-glomers/engine/data";
+import { describeInOneLine, type RunSummary, summarizeProgress } from "../summary/run-summary.ts";
+import { renderSummaryElement } from "../summary/summary-element.ts";
 import { assets } from "./assets.ts";
 import { escapeHtml, renderDocument } from "./document.ts";
 
@@ -38,10 +40,30 @@ export function renderRunRows(runs: readonly ListedRun[]): string {
   return runs.map(renderRow).join("\n");
 }
 
+/** Adds a link to the list to a run's page. Its style is inline, because an earlier release may have stored the page. */
+export function addLinkToRunList(page: string): string {
+  const style = "max-width: 1240px; margin: 0 auto -14px; padding: 16px 20px 0";
+  const link = '<a href="/" style="position: relative; color: inherit">← All runs</a>';
+  return page.replace("<body>", `<body><nav style="${style}">${link}</nav>`);
+}
+
+/** Renders the page of a run in progress whose files cannot be read yet. */
+export function renderProgressPage(progress: RunProgress): string {
+  const summary = summarizeProgress(progress);
+  return renderDocument({
+    title: summary.headline,
+    metadata: renderSummaryElement(summary),
+    body: `<main><h1>${escapeHtml(summary.headline)}</h1><p>${escapeHtml(summary.because)}</p></main>`,
+    script: "",
+    allowsFetch: false,
+  });
+}
+
 function renderRow({ name, status }: ListedRun): string {
   const { outcome } = status;
   const part = "part" in status ? status.part : null;
-  const text = "part" in status ? describeInOneLine(status) : status.headline;
+  const text =
+    "part" in status ? `${describeInOneLine(status)} ${status.assumed ?? ""}`.trim() : status.headline;
   const path = name.split("/").map(encodeURIComponent).join("/");
   const cells = [
     `<td><a href="/run/${path}/">${escapeHtml(name)}</a></td>`,

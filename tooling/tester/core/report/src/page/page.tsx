@@ -113,6 +113,7 @@ export function Page(props: Props): JSX.Element {
         <span>{data.settings}</span>
         {data.seed !== null && <span>seed {data.seed}</span>}
       </header>
+      {summary.assumed !== undefined && <p class="assumed">{summary.assumed}</p>}
       <section ref={firstScreen}>
         <Verdict outcome={summary.outcome} failureLabel={missedLimit?.label ?? summary.part} />
         {summary.busy !== undefined && <p class="because">{summary.busy}</p>}

@@ -40,6 +40,8 @@ export type RunSummary = Headline & {
   readonly leadsWithFinding: boolean;
   /** Set if a busy machine or slow nodes may have affected the run. Screens show it before the headline. */
   readonly busy?: string;
+  /** Says which settings the check had to assume, because the run does not record them. */
+  readonly assumed?: string;
   /** See `JudgedRun`. */
   readonly isRejudged?: true;
   /** Null unless Maelstrom made the run and stored its history. An earlier crash is the headline or its cause. */
@@ -71,6 +73,7 @@ export function summarizeRun(judged: JudgedRun, shrunk: JudgedRun | null = null)
     because,
     leadsWithFinding: reason !== undefined,
     ...(busy !== null && { busy }),
+    ...(judged.assumed !== undefined && { assumed: render(judged.assumed) }),
     ...(judged.isRejudged && { isRejudged: true }),
     maelstrom: describeMaelstromsVerdict(judged),
   };
