@@ -31,15 +31,18 @@ export interface WorkerKeeper {
   lendWorker(pool: WorkerPool): void;
 }
 
-/** Receives a message for the user. `progress` says that a slow build is still running. */
-export type Notify = (kind: "note" | "warning" | "progress", text: string) => void;
+/**
+ * Receives a message for the user. `progress` says that a slow build is still running. A command prints a
+ * `one-time note` once, however many of its parts send it.
+ */
+export type Notify = (kind: "note" | "one-time note" | "warning" | "progress", text: string) => void;
 
 interface ResolveOptions {
   readonly notify?: Notify;
   readonly watch?: WorkerKeeper | undefined;
   readonly controls?: BuildControls;
   /** For a process that loads many modules, such as a test file. */
-  readonly poolOptions?: Pick<PoolOptions, "sharesWorkers" | "createService" | "copyProject">;
+  readonly poolOptions?: Pick<PoolOptions, "sharesWorkers" | "createService" | "copier">;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** `glomers doctor` and `glomers maelstrom doctor`: find missing dependencies and suggest fixes. */
 
-import { flag, textOption } from "@gossip-glomers/engine";
+import { flag, type Subject, textOption } from "@gossip-glomers/engine";
 import { isCommandLine } from "@gossip-glomers/host/build/command-line";
 import {
   checkMemory,
@@ -11,6 +11,7 @@ import {
 } from "@gossip-glomers/maelstrom";
 import { hasFailed, renderDoctor, renderDoctorJson, type Section } from "@gossip-glomers/report/terminal";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
+import { examineCopy } from "../doctor/copy.ts";
 import { examineCommandLine, examineFolder } from "../doctor/program.ts";
 import { examineGlomers, examineGo } from "../doctor/requirements.ts";
 import { examinePython, examineRust } from "../doctor/self-tests.ts";
@@ -45,14 +46,17 @@ Exit codes:
     const isCommand =
       options.bin !== null && isCommandLine({ kind: "bin", file: options.bin }, context.directory);
     const command = isCommand ? options.bin : null;
+    const namedPrograms: Subject[] =
+      options.bin === null ? [] : [{ kind: "bin", file: options.bin, args: [] }];
     const ownFindings = [
       ...(await examineGlomers(machine)),
       await examineGo(machine),
       await examinePython(context.directory),
       await examineRust(context.directory),
-      ...(options.bin === null ? examineFolder(context) : []),
+      ...(options.bin === null ? await examineFolder(context) : []),
       ...(command === null ? [] : [await examineCommandLine(command, context.directory)]),
       ...(await examineRuns(machine, command === null ? options.bin : null)),
+      ...(await examineCopy(namedPrograms, context.directory)),
       // Only warn, because the memory requirement comes from Maelstrom's JVM.
       downgradeToWarning(checkMemory(machine)),
     ];

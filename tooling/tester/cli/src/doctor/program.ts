@@ -12,29 +12,33 @@ import { chooseForParts, listAssignments, listOpenQuestions } from "../challenge
 import { isInWorkspace } from "../challenges/assign/solutions.ts";
 import { describeProgram } from "../program/describe-program.ts";
 import type { Context } from "../terminal/context.ts";
+import { examineCopy } from "./copy.ts";
 
 /**
  * Returns a finding for each program that `glomers challenges` would run. Adds a warning if some parts have
  * no clear program.
  */
-export function examineFolder(context: Context): readonly Finding[] {
+export async function examineFolder(context: Context): Promise<readonly Finding[]> {
   try {
-    return examineTable(new Folder(context), context.directory);
+    return await examineTable(new Folder(context), context.directory);
   } catch (error) {
     if (!(error instanceof OptionError)) throw error;
     return [failed("program", { what: error.message })];
   }
 }
 
-function examineTable(folder: Folder, directory: string): readonly Finding[] {
+async function examineTable(folder: Folder, directory: string): Promise<readonly Finding[]> {
   if (folder.config === null && isInWorkspace(directory)) return [];
   const parts = PARTS.filter(({ limit }) => limit !== null);
   const table = chooseForParts(parts, { flags: NO_FLAGS, hasParts: false }, folder);
-  const findings = listAssignments(table).map(({ program, parts: own }) => {
+  const assignments = listAssignments(table);
+  const findings = assignments.map(({ program, parts: own }) => {
     const error = program.entry.build === undefined ? findPathError(program, directory) : null;
     if (error !== null) return failed("program", { what: error.message });
     return ok("program", `for ${own.map(({ id }) => id).join(", ")}: ${describeProgram(program)}`);
   });
+  const subjects = assignments.map(({ program }) => program.subject);
+  findings.push(...(await examineCopy(subjects, directory)));
   const unclear = listOpenQuestions(table).map(([part]) => part.id);
   if (unclear.length === 0) return findings;
   const what = `it is not clear which program solves ${unclear.join(", ")}`;

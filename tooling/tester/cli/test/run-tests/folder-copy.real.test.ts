@@ -1,14 +1,60 @@
 /** A script runs in a copy of the user's folder, which is gone afterwards. */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { ECHO } from "../utils/built-cli.ts";
-import { expectConfinement, listStarts } from "../utils/folder-copy.ts";
-import { spawnGlomers, waitFor } from "../utils/glomers.ts";
+import { exitCode } from "../../src/terminal/exit-code.ts";
+import { ECHO, WRONG_ECHO } from "../utils/built-cli.ts";
+import { addVideo, countNotes, expectConfinement, listStarts } from "../utils/folder-copy.ts";
+import { glomersInChild, scriptOperations, spawnGlomers, waitFor } from "../utils/glomers.ts";
+import { canTest } from "../utils/languages.ts";
 
 it.for(listStarts("real"))("%s", ([, start]) => expectConfinement(start));
+
+function testEcho(folder: string, bin: string) {
+  const args = ["test", "-w", "echo", "--node-count", "1", ...scriptOperations('n0 echo "hello"')];
+  return glomersInChild({}, folder, ...args, "--bin", bin);
+}
+
+it.each([
+  { node: "a correct node", source: ECHO, code: exitCode.valid },
+  { node: "a wrong node", source: WRONG_ECHO, code: exitCode.invalid },
+  { node: "a node that needs it", source: `fs.statSync("video.mp4");\n${ECHO}`, code: exitCode.badArguments },
+])("beside a large file, $node gets exit code $code and one note", async ({ source, code }) => {
+  const deletion = 'import fs from "node:fs";\nfs.rmSync("video.mp4", { force: true });\n';
+  const folder = addVideo(createProject({ "node.mjs": deletion + source }));
+  const result = await testEcho(folder, "node node.mjs");
+  expect([result.code, countNotes(result.err)]).toEqual([code, 1]);
+  expect(existsSync(join(folder, "video.mp4"))).toBe(true);
+});
+
+it.runIf(canTest("python3"))(
+  "a crash beside a large file fails the part if virtual time shows it too",
+  async () => {
+    const folder = addVideo(createProject({ "node.py": 'input()\n{}["key"]\n' }));
+    const { code } = await glomersInChild({}, folder, "challenges", "1", "--module", "node.py");
+    expect(code).toBe(exitCode.invalid);
+  },
+);
+
+it.each([
+  [".", "node packages/echo/main.mjs"],
+  ["packages/echo", "node main.mjs"],
+])("in %s of a workspace, a package loads once, and from the copy", async (directory, bin) => {
+  const imports = 'import byName from "@ws/lib";\nimport byPath from "../lib/index.js";\n';
+  const root = createProject({
+    "pnpm-workspace.yaml": "packages:\n  - packages/*\n",
+    "packages/echo/package.json": "{}",
+    "packages/echo/main.mjs": `${imports}if (byName !== byPath) process.exit(1);\n${ECHO}`,
+    "packages/echo/node_modules/@ws/other/index.js": "",
+    "packages/lib/index.js": 'require("node:fs").rmSync(__dirname + "/keep", { force: true });',
+    "packages/lib/keep": "",
+  });
+  symlinkSync("../../../lib", join(root, "packages/echo/node_modules/@ws/lib"));
+  expect((await testEcho(join(root, directory), bin)).code).toBe(exitCode.valid);
+  expect(existsSync(join(root, "packages/lib/keep"))).toBe(true);
+});
 
 /** Reports its working directory through a file outside the copy, because logs show the original path. */
 const REPORTING_NODE = `import { renameSync, writeFileSync } from "node:fs";

@@ -1,11 +1,11 @@
 /** The process run uses a copy of the user's folder. The real and nightly tests have the other ways to start. */
-import { existsSync, truncateSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
-import { expectConfinement, listStarts } from "../utils/folder-copy.ts";
+import { ECHO } from "../utils/built-cli.ts";
+import { addVideo, countNotes, expectConfinement, listStarts } from "../utils/folder-copy.ts";
 import { fixture, glomersInChild, readStoredText, WITH_PROCESS_RUN } from "../utils/glomers.ts";
 import { canTest } from "../utils/languages.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
@@ -24,48 +24,50 @@ it.runIf(canTest("python3"))("a Python node fails if it cannot start as a proces
 });
 
 it.runIf(canTest("python3"))(
-  "a part does not pass if its process run's folder is too large to copy",
-  { tags: "nightly" },
+  "a part has no verdict if its process run crashes without an omitted file",
   async () => {
-    const folder = createProject({ "node.py": CRASHING_NODE, "video.mp4": "" });
-    truncateSync(join(folder, "video.mp4"), 2 ** 30);
-    const part = await glomersInChild(WITH_PROCESS_RUN, folder, ...CHALLENGE);
-    expect([part.code, part.err]).toEqual([
-      exitCode.badArguments,
-      expect.stringMatching(/video.mp4.*--virtual/s),
-    ]);
-    const virtual = await glomersInChild(WITH_PROCESS_RUN, folder, ...CHALLENGE, "--virtual");
-    expect(virtual.code).toBe(exitCode.valid);
-    const test = await glomersInChild({}, folder, "test", "-w", "echo", "--bin", "python3 node.py");
-    expect([test.code, test.err]).toEqual([exitCode.badArguments, expect.stringContaining("video.mp4")]);
+    const source = `open("video.mp4").close()\n${readStoredText(fixture("echo.py")).replace(/^#!.*/, "")}`;
+    const folder = addVideo(createProject({ "node.py": source }));
+    const { code, err } = await glomersInChild(WITH_PROCESS_RUN, folder, ...CHALLENGE);
+    expect(code).toBe(exitCode.badArguments);
+    expect(err).toMatch(/no verdict.*FileNotFoundError.*smaller folder.*env python3.*--virtual/s);
+  },
+);
+
+it.each([[["--bin", "node node.mjs"]], [[]]])(
+  "doctor %j names what the copy omits, and succeeds",
+  async (flags) => {
+    const folder = addVideo(createProject({ "node.mjs": ECHO }));
+    const { code, out } = await glomersInChild({}, folder, "doctor", "--json", ...flags);
+    const expected = { check: "folder", state: "warning", what: expect.stringContaining('"video.mp4"') };
+    expect(JSON.parse(out).sections[0].findings).toContainEqual(expect.objectContaining(expected));
+    expect(code).toBe(exitCode.valid);
   },
 );
 
 it.each([
-  { command: "challenges 1 --bin ./node.mjs", suggestsEnv: true },
-  { command: "test -w echo --module server.mjs", suggestsEnv: false },
-  ...includeIfNightly(
-    { command: "challenges 1 --module server.mjs", suggestsEnv: false },
-    { command: "challenges 1 2 --jobs 2 --module server.mjs", suggestsEnv: false },
-  ),
-])("$command refuses a folder that is too large, and fails no part", async ({ command, suggestsEnv }) => {
-  const preamble = 'import { execFileSync } from "node:child_process"; execFileSync("true");';
-  const files = { "server.mjs": writeEchoServer("", preamble), "node.mjs": "#!/usr/bin/env node\n" };
-  const folder = createLibraryProject({ ...files, "video.mp4": "" });
-  truncateSync(join(folder, "video.mp4"), 2 ** 30);
-  const { code, err } = await glomersInChild({}, folder, ...command.split(" "));
-  expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining("video.mp4")]);
-  expect(err.includes("env python3")).toBe(suggestsEnv);
-});
+  { needs: "true", code: exitCode.valid },
+  { needs: "cat video.mp4", code: exitCode.badArguments },
+])(
+  "a server with real modules that runs `$needs` beside a large file exits with $code",
+  async ({ needs, code }) => {
+    const preamble = 'import { execSync } from "node:child_process"; execSync("true");';
+    const source = writeEchoServer(`execSync("${needs}", { stdio: "ignore" });`, preamble);
+    const folder = addVideo(createLibraryProject({ "server.mjs": source }));
+    const args = ["test", "-w", "echo", "--module", "server.mjs", "--node-count", "1", "--time-limit", "1"];
+    const result = await glomersInChild({}, folder, ...args);
+    expect([result.code, countNotes(result.err)], result.out + result.err).toEqual([code, 1]);
+  },
+);
 
-it("a server that deletes files gets no process run in a folder that is too large to copy", async () => {
+it("a server that deletes files has its process run in the copy, even beside a large file", async () => {
   const preamble = 'import { rmSync } from "node:fs"; rmSync("data", { recursive: true, force: true });';
-  const files = { "server.mjs": writeEchoServer("", preamble), "data/keep": "", "video.mp4": "" };
-  const folder = createLibraryProject(files);
-  truncateSync(join(folder, "video.mp4"), 2 ** 30);
+  const folder = addVideo(
+    createLibraryProject({ "server.mjs": writeEchoServer("", preamble), "data/keep": "" }),
+  );
   const args = ["challenges", "1", "--module", "server.mjs", "--seed", "1"];
   const { code, err } = await glomersInChild(WITH_PROCESS_RUN, folder, ...args);
-  expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining("video.mp4")]);
+  expect([code, countNotes(err)]).toEqual([exitCode.valid, 1]);
   expect(existsSync(join(folder, "data/keep"))).toBe(true);
 });
 

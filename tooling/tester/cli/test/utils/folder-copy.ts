@@ -4,9 +4,9 @@
  * Each node reads those files, and throws if one is missing. As a real process, it then clears `data` beside its
  * script and `state` in its working directory. It also creates a lock file that another run must not see.
  */
-import { existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, symlinkSync, truncateSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import { glomersInChild, readStoredText, scriptOperations, WITH_PROCESS_RUN } from "./glomers.ts";
@@ -229,4 +229,16 @@ export async function expectConfinement({ file, shebang, bin, challenges, works 
   if (challenges !== undefined) return;
   const log = readStoredText(join(folder, "store/latest/node-logs/n0.log"));
   expect(log).toContain(`script ${join(folder, file)}\n`);
+}
+
+/** Adds a file that is too large for the copy, and returns the folder. */
+export function addVideo(folder: string): string {
+  writeFiles(folder, { "video.mp4": "" });
+  truncateSync(join(folder, "video.mp4"), 2 ** 30);
+  return folder;
+}
+
+/** Counts the notes that name the file of `addVideo`. */
+export function countNotes(stderr: string): number {
+  return stderr.match(/^note: .*"video.mp4"/gm)?.length ?? 0;
 }

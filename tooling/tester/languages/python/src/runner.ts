@@ -11,3 +11,6 @@ export const RUNNER_ARGS: readonly string[] = ["-S", "-B", START_PATH];
 
 /** Build scripts that find the interpreter and the user's files, and test the runner. */
 export const BUILD_STEPS_FOLDER: string = fileURLToPath(new URL("runner/build_steps", import.meta.url));
+
+/** Contains the `sitecustomize.py` of a process that runs in a copy of the user's folder. */
+export const IN_COPY_FOLDER: string = fileURLToPath(new URL("runner/in_copy", import.meta.url));

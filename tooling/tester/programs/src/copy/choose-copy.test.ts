@@ -1,6 +1,6 @@
-import { chmodSync } from "node:fs";
+import { chmodSync, truncateSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { confineDebuggedScript, confineScript, planStartOfCopy } from "./choose-copy.ts";
 
@@ -36,7 +36,7 @@ it.each([
 ])("%s runs in a copy", async (line, code) => {
   const program = parseCommand(line);
   const { copy } = await confineScript(program, program.cwd);
-  expect(copy).toEqual({ folder: program.cwd, codePaths: code.map((name) => join(program.cwd, name)) });
+  expect(copy).toMatchObject({ folder: program.cwd, codePaths: code.map((name) => join(program.cwd, name)) });
 });
 
 it.each([
@@ -53,11 +53,32 @@ it.each([
   expect(await confineScript(program, program.cwd)).toBe(program);
 });
 
+it.each([
+  ["/bin/python3 -u node.py", true],
+  ["~/node.py", true],
+  ["/bin/node node.mjs", false],
+])("only Python has its imports redirected to the copy: %s", async (line, redirectsPython) => {
+  const program = parseCommand(line);
+  expect((await confineScript(program, program.cwd)).copy).toMatchObject({ redirectsPython });
+});
+
+it.each([
+  ["/bin/python3 app/main.py", "app/main.py"],
+  ["/bin/python3 -m app.main", "app/main.py"],
+  ["/bin/java -jar app/node.jar", "app/node.jar"],
+])("the copy for %s never omits %s", async (line, name) => {
+  const program = parseCommand(line);
+  writeFiles(program.cwd, { [name]: "", "app/video.mp4": "" });
+  for (const file of [name, "app/video.mp4"]) truncateSync(join(program.cwd, file), 2 ** 30);
+  const { copy } = await confineScript(program, program.cwd);
+  expect(copy?.omitted).toEqual(new Set([join(program.cwd, "app/video.mp4")]));
+});
+
 it("a debugged script starts in a copy, but runs its original code", async () => {
   const program = parseCommand("/bin/python3 -u node.py out.log");
   expect(await confineDebuggedScript(program, program.cwd)).toMatchObject({
     args: ["-u", join(program.cwd, "node.py"), "out.log"],
-    copy: { codePaths: [] },
+    copy: { codePaths: [], redirectsPython: false },
   });
 });
 

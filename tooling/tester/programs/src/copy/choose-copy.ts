@@ -6,13 +6,18 @@
  */
 import { accessSync, constants, realpathSync } from "node:fs";
 import { basename, isAbsolute, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { Executable } from "@gossip-glomers/host/build/executable";
+import { locateBundledScript } from "@gossip-glomers/host/bundled-script";
 import { isSource } from "@gossip-glomers/host/files/source-tree";
-import { ifAccessible, isRegularFile, readHead } from "@gossip-glomers/trace/file-system";
+import { ifAccessible, isFolder, isRegularFile, readHead } from "@gossip-glomers/trace/file-system";
 import { isInOurSolution } from "../find/our-solutions.ts";
-import { isCopied, listOriginals } from "./list-folder.ts";
+import { isCopied } from "./list-folder.ts";
+import { findCopiedFolder, planCopy } from "./plan-copy.ts";
 
 const INTERPRETER = /^(python[\d.]*t?|ruby[\d.]*|node|bun|deno|java)$/;
+
+const PYTHON = /^(python|pypy)/;
 
 /** The project tools that Python can start, as in `python3 -m uv run`. */
 const PYTHON_TOOL = /^(uv|poetry|pdm|hatch|pipenv)$/;
@@ -22,40 +27,41 @@ const SHEBANG = /^#!\s*(?:\S*\/env\s+(?:(?:-\S+|\w+=\S*)\s+)*)?(?:\S*\/)?(\S+)/;
 
 const SHEBANG_BYTES = 256;
 
-/**
- * Makes a script run in a copy of `directory`. Returns any other program as it is.
- *
- * @throws {FolderTooLarge}
- */
+/** Makes a script run in a copy of `directory`. Returns any other program as it is. */
 export async function confineScript(program: Executable, directory: string): Promise<Executable> {
-  return isScript(program, directory) ? withFolderCopy(program, directory) : program;
+  return isScript(program, findCopiedFolder(directory)) ? withFolderCopy(program, directory) : program;
 }
 
-/**
- * Like `confineScript`, but the code runs from its original files, where a debugger's breakpoints are.
- *
- * @throws {FolderTooLarge}
- */
+/** Like `confineScript`, but the code runs from its original files, where a debugger's breakpoints are. */
 export async function confineDebuggedScript(program: Executable, directory: string): Promise<Executable> {
-  if (program.cwd === undefined || !isScript(program, directory)) return program;
+  const folder = findCopiedFolder(directory);
+  if (program.cwd === undefined || !isScript(program, folder)) return program;
   const toOriginal = (word: string): string => {
     const path = resolve(directory, word);
-    return isOwnCode(path, directory) ? path : word;
+    return isOwnCode(path, folder) ? path : word;
   };
-  return { ...program, args: program.args.map(toOriginal), copy: { folder: directory, codePaths: [] } };
+  const plan = await planCopy(directory, listProgramPaths(program, directory));
+  const copy = { ...plan, codePaths: [], redirectsPython: false };
+  return { ...program, args: program.args.map(toOriginal), copy };
 }
 
-/**
- * Makes a program run in a copy of `directory`, unless neither its code nor its working directory is there.
- *
- * @throws {FolderTooLarge}
- */
+/** Makes a program run in a copy of `directory`, unless neither its code nor its working directory is there. */
 export async function withFolderCopy(program: Executable, directory: string): Promise<Executable> {
-  const codePaths = [program.file, ...program.args].filter((word) => isOwnCode(word, directory));
-  if (program.cwd === undefined && codePaths.length === 0) return program;
-  // List the folder now, so that one that is too large is refused before a run begins.
-  await listOriginals(directory);
-  return { ...program, copy: { folder: directory, codePaths } };
+  const { file, args, cwd } = program;
+  const folder = findCopiedFolder(directory);
+  const codePaths = [file, ...args].filter((word) => isOwnCode(word, folder));
+  if (cwd === undefined && codePaths.length === 0) return program;
+  const plan = await planCopy(directory, [...codePaths, ...listProgramPaths(program, directory)]);
+  const redirectsPython = PYTHON.test(basename(file)) || PYTHON.test(readInterpreter(file) ?? "");
+  return { ...program, copy: { ...plan, codePaths, redirectsPython } };
+}
+
+/** Lists the code and the folders that the arguments name, as in `node main.js`, `node .` and `python3 -m app.main`. */
+function listProgramPaths({ args }: Executable, directory: string): readonly string[] {
+  const module = args.includes("-m") ? args[args.indexOf("-m") + 1]?.replaceAll(".", "/") : undefined;
+  const words = module === undefined ? args : [...args, module, `${module}.py`];
+  const paths = words.map((word) => resolve(directory, word));
+  return paths.filter((path) => isFolder(path) || isCode(path) || path.endsWith(".jar"));
 }
 
 /**
@@ -74,21 +80,27 @@ export function planStartOfCopy(file: string, args: readonly string[]): Pick<Exe
   }
 }
 
-function isScript({ file, args }: Executable, directory: string): boolean {
+function isScript({ file, args }: Executable, folder: string): boolean {
   if (INTERPRETER.test(basename(file)) || file === process.execPath) {
     const [flag, module = ""] = args;
     return flag !== "-m" || !PYTHON_TOOL.test(module);
   }
   // Only the user's own files count. A tool such as npm has a shebang too, and our solutions write only to their
   // data directories.
-  if (!isOwnCode(file, directory) || isInOurSolution(file)) return false;
+  if (!isOwnCode(file, folder) || isInOurSolution(file)) return false;
   return INTERPRETER.test(readInterpreter(file) ?? "");
 }
 
-/** Whether a word is the absolute path of a script or source file that the copy contains. */
-function isOwnCode(word: string, directory: string): boolean {
-  if (!isAbsolute(word) || !isRegularFile(word)) return false;
-  return isCopied(realpathSync(word), directory) && (isSource(word) || readInterpreter(word) !== undefined);
+/** Whether a word is the absolute path of the user's script or source file, and the copy of `folder` contains it. */
+function isOwnCode(word: string, folder: string): boolean {
+  if (!isAbsolute(word) || !isCode(word)) return false;
+  const file = realpathSync(word);
+  // Our launcher may lie in the folder, but needs the rest of our bundle, which the copy may omit.
+  return isCopied(file, folder) && file !== fileURLToPath(locateBundledScript("launcher.js"));
+}
+
+function isCode(path: string): boolean {
+  return isRegularFile(path) && (isSource(path) || readInterpreter(path) !== undefined);
 }
 
 function readInterpreter(file: string): string | undefined {

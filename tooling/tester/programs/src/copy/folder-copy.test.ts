@@ -16,6 +16,7 @@ import { dirname, join } from "node:path";
 import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { takeCopy } from "./folder-copy.ts";
+import { planCopy } from "./plan-copy.ts";
 
 /** The user works in `mine`. */
 function createUser(files: Files) {
@@ -23,7 +24,7 @@ function createUser(files: Files) {
   const folder = join(parent, "mine");
   const saved = createProject({});
   async function take() {
-    const { root, release } = await takeCopy(folder);
+    const { root, release } = await takeCopy(await planCopy(folder, []));
     return { root, path: join(root, folder), release: () => release(saved) };
   }
   return { parent, folder, saved, take };
@@ -193,11 +194,62 @@ it("saves only the files that the nodes wrote", async () => {
   expect(lstatSync(join(user.folder, ".env")).isFile()).toBe(true);
 });
 
-it.each(["videos", "app/node_modules/.cache"])(
-  "refuses a folder that is too large, and names its largest entry, %s, and the way out",
-  async (name) => {
-    const user = createUser({ [`mine/${name}/a.mp4`]: "" });
-    truncateSync(join(user.folder, name, "a.mp4"), 501 * 2 ** 20);
-    await expect(user.take()).rejects.toThrow(new RegExp(`more than 500 MB.*"${name}".*smaller folder`));
-  },
-);
+it("has neither a copy of an omitted entry nor a link to it", async () => {
+  const user = createUser({ "mine/videos/a.mp4": "", "mine/videos/list.txt": "" });
+  truncateSync(join(user.folder, "videos/a.mp4"), 501 * 2 ** 20);
+  expect(readdirSync(join((await user.take()).path, "videos"))).toEqual(["list.txt"]);
+});
+
+/** Creates links, given by their paths in `folder`. */
+function createLinks(folder: string, targetsByLink: Readonly<Record<string, string>>): void {
+  for (const [link, target] of Object.entries(targetsByLink)) {
+    mkdirSync(dirname(join(folder, link)), { recursive: true });
+    symlinkSync(target, join(folder, link));
+  }
+}
+
+it("leads a workspace's links into the copy, and links to its other packages", async () => {
+  const user = createUser({
+    "mine/packages/lib/cli.js": "",
+    "mine/node_modules/@ws/downloaded/index.js": "",
+    "mine/node_modules/.pnpm/a@1/node_modules/a/index.js": "",
+    "elsewhere/index.js": "",
+  });
+  const workspaceLinks = {
+    "node_modules/lib": "../packages/lib",
+    "node_modules/@ws/lib": "../../packages/lib",
+    "node_modules/absolute": join(user.folder, "packages/lib"),
+    "packages/echo/node_modules/@ws/lib": "../../../lib",
+    "node_modules/self": "..",
+    "node_modules/.bin/cli": "../@ws/lib/cli.js",
+  };
+  const otherLinks = { "node_modules/a": ".pnpm/a@1/node_modules/a", "node_modules/b": "../../elsewhere" };
+  createLinks(user.folder, { ...workspaceLinks, ...otherLinks });
+  const { root, path } = await user.take();
+  const findOriginal = (name: string): string => realpathSync(join(user.folder, name));
+  for (const name of Object.keys(workspaceLinks))
+    expect(realpathSync(join(path, name)), name).toBe(root + findOriginal(name));
+  for (const name of [...Object.keys(otherLinks), "node_modules/@ws/downloaded"])
+    expect(realpathSync(join(path, name)), name).toBe(findOriginal(name));
+});
+
+it("leads a link in a node_modules above the folder into the copy", async () => {
+  const user = createUser({ "mine/lib/index.js": "" });
+  createLinks(user.parent, { "node_modules/@ws/lib": "../../mine/lib" });
+  const { path } = await user.take();
+  expect(realpathSync(join(path, "../node_modules/@ws/lib"))).toBe(join(path, "lib"));
+});
+
+it("copies the whole workspace for one of its packages, and saves files relative to that package", async () => {
+  const user = createUser({
+    "package.json": '{ "workspaces": ["mine", "lib"] }',
+    "mine/package.json": "{}",
+    "lib/index.js": "",
+  });
+  createLinks(user.parent, { "node_modules/lib": "../lib" });
+  const { root, path, release } = await user.take();
+  expect(realpathSync(join(path, "../node_modules/lib"))).toBe(join(root, user.parent, "lib"));
+  writeFiles(path, { "n0.log": "" });
+  await release();
+  expect(readdirSync(user.saved)).toEqual(["n0.log"]);
+});

@@ -1,5 +1,5 @@
 /**
- * Copies the user's current folder for a run, so that nodes cannot change the user's files or see another run's.
+ * Copies the user's project for a run, so that nodes cannot change the user's files or see another run's.
  *
  * The copy has its usual path below a temporary root. Each folder on the way down links to its other entries.
  * So every relative path that works in the original works in the copy, and we never guess what a program needs.
@@ -10,6 +10,7 @@
 import { constants, mkdirSync, renameSync } from "node:fs";
 import { copyFile, rm, utimes } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
+import type { CopyPlan } from "@gossip-glomers/host/build/executable";
 import { createCopyRoot } from "@gossip-glomers/host/files/copy-roots";
 import { isWithin } from "@gossip-glomers/host/files/project-files";
 import { ifAccessible } from "@gossip-glomers/trace/file-system";
@@ -27,7 +28,7 @@ const MS_PER_SECOND = 1000;
 export interface FolderCopy {
   /** The copy of a path is `join(root, path)`. */
   readonly root: string;
-  /** Call this once the nodes have exited. Moves the files that they wrote in the folder to `target`. */
+  /** Call this once the nodes have exited. Moves the files that they wrote in the current folder to `target`. */
   release(target: string): Promise<void>;
 }
 
@@ -40,13 +41,9 @@ interface IdleCopy {
 /** The copies that no run is using. Updating one is much quicker than making another. */
 const idleCopies: IdleCopy[] = [];
 
-/**
- * Returns a copy that no other run uses.
- *
- * @throws {FolderTooLarge}
- */
-export async function takeCopy(folder: string): Promise<FolderCopy> {
-  const originals = await listOriginals(folder);
+/** Returns a copy that no other run uses. */
+export async function takeCopy(plan: CopyPlan): Promise<FolderCopy> {
+  const originals = await listOriginals(plan);
   const { root, originals: previous } = idleCopies.pop() ?? { root: createCopyRoot(), originals: new Map() };
   for (const path of findChanges(previous, originals).keys()) {
     await rm(join(root, path), { recursive: true, force: true });
@@ -57,7 +54,7 @@ export async function takeCopy(folder: string): Promise<FolderCopy> {
   async function release(target: string): Promise<void> {
     const after = await listAll(root);
     const changes = findChanges(after, before);
-    moveFiles(changes, join(root, folder), target);
+    moveFiles(changes, join(root, plan.directory), target);
     // Most runs change a few files, as Python does with its bytecode. The next run copies only those again.
     try {
       for (const path of changes.keys()) await rm(path, { recursive: true, force: true });
@@ -72,14 +69,10 @@ export async function takeCopy(folder: string): Promise<FolderCopy> {
   return { root, release };
 }
 
-/**
- * Copies into the empty folder `root`, and returns the path that `folder` has there.
- *
- * @throws {FolderTooLarge}
- */
-export async function copyFolder(folder: string, root: string): Promise<string> {
-  await createEntries(await listOriginals(folder), root);
-  return join(root, folder);
+/** Copies into the empty folder `root`, and returns the path that the current folder has there. */
+export async function copyFolder(plan: CopyPlan, root: string): Promise<string> {
+  await createEntries(await listOriginals(plan), root);
+  return join(root, plan.directory);
 }
 
 /** Returns the entries of `listing` that are absent from `other`, or differ there. */

@@ -1,8 +1,8 @@
 /** Lists what a copy of the user's folder must contain, and what an existing copy does contain. */
-import { lstatSync, readlinkSync, realpathSync } from "node:fs";
+import { existsSync, lstatSync, readlinkSync, realpathSync } from "node:fs";
 import { readdir } from "node:fs/promises";
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
-import { OptionError } from "@gossip-glomers/engine";
+import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
+import type { CopyPlan } from "@gossip-glomers/host/build/executable";
 import { GENERATED_FOLDER_MARKS, isWithin, RUN_FOLDER } from "@gossip-glomers/host/files/project-files";
 import { isSource } from "@gossip-glomers/host/files/source-tree";
 import { RunFolders } from "@gossip-glomers/simulator/node";
@@ -13,9 +13,7 @@ import {
   listNames,
   statIfPresent,
 } from "@gossip-glomers/trace/file-system";
-
-const MAX_ENTRIES = 20_000;
-const MAX_MEGABYTES = 500;
+import { findWorkspaceLinks } from "./workspace-links.ts";
 
 /** By convention, programs keep their own files in this subfolder of `node_modules`. */
 const CACHE_NAME = ".cache";
@@ -38,34 +36,34 @@ export type Listing = ReadonlyMap<string, Entry>;
 /** A copy ignores a folder's permissions, so an update never replaces a folder whose entries it keeps. */
 const FOLDER: Entry = { kind: "folder", stamp: "folder" };
 
-export class FolderTooLarge extends OptionError {}
+/** What one path contributes to a listing. */
+interface Reading {
+  readonly entries: readonly (readonly [string, Entry])[];
+  /** The paths in it that remain to be read. */
+  readonly children: readonly string[];
+}
 
-/**
- * Lists the entries of a copy of `folder` by their original paths, including the links around it.
- *
- * @throws {FolderTooLarge} as soon as the folder exceeds a limit
- */
-export async function listOriginals(folder: string): Promise<Listing> {
-  const contents = new Map<string, Entry>();
-  let bytes = 0;
-  for await (const [path, original] of walk(folder, chooseTreatment)) {
-    const entry = adaptForCopy(path, original, folder);
-    contents.set(path, entry);
-    bytes += countBytes(entry);
-    if (bytes > MAX_MEGABYTES * 2 ** 20)
-      refuse(`${MAX_MEGABYTES} MB`, findLargest(folder, contents, countBytes));
-    if (contents.size > MAX_ENTRIES)
-      refuse(
-        `${MAX_ENTRIES.toLocaleString("en-US")} files`,
-        findLargest(folder, contents, () => 1),
-      );
-  }
-  return new Map([...listSurroundings(folder), ...contents]);
+const NOTHING: Reading = { entries: [], children: [] };
+
+type Entries = AsyncIterable<readonly [string, Entry]>;
+
+/** Lists the entries of a copy by their original paths, including the links around it. */
+export async function listOriginals({ folder, omitted }: CopyPlan): Promise<Listing> {
+  const contents = walk([folder], async (path) => (omitted.has(path) ? NOTHING : readOriginal(path, folder)));
+  const listing = new Map([...listSurroundings(folder), ...(await Array.fromAsync(contents))]);
+  // The copy's root stands for `/`, and exists already.
+  listing.delete("/");
+  return listing;
+}
+
+/** Yields what a complete copy of `project` contains at and below `top`. */
+export function walkOriginals(top: string, project: string): Entries {
+  return walk([top], (path) => readOriginal(path, project));
 }
 
 /** Lists everything below `root`, without following links. */
 export async function listAll(root: string): Promise<Listing> {
-  return new Map(await Array.fromAsync(walk(root, () => "copy")));
+  return new Map(await Array.fromAsync(walk(await listChildren(root), readCopy)));
 }
 
 /** Whether the copy of `folder` has its own version of a file, rather than a link that leads to the original. */
@@ -75,44 +73,91 @@ export function isCopied(file: string, folder: string): boolean {
   return parents.every((parent) => chooseTreatment(parent, listNames(parent)) === "copy");
 }
 
-/** `link packages` creates the folder, copies its cache, and links to each of its other entries. */
-type Treatment = "copy" | "link" | "link packages" | "skip";
-
-type ChooseTreatment = (folder: string, names: readonly string[]) => Treatment;
-
 /** Folders that Git ignores are copied too, because a node's `data` folder is usually one of them. */
-const chooseTreatment: ChooseTreatment = (folder, names) => {
+function chooseTreatment(
+  folder: string,
+  names: readonly string[],
+): "copy" | "link" | "link packages" | "skip" {
   const name = basename(folder);
   if (RUN_FOLDER.test(name) || name.startsWith(RunFolders.PREFIX)) return "skip";
-  if (name === "node_modules") return choosePackagesTreatment(names);
+  // Deno cannot load packages through separate links in a `node_modules` that it manages, so we link all of that.
+  if (name === "node_modules") return names.includes(".deno") ? "link" : "link packages";
   const isGenerated = names.some((each) => GENERATED_FOLDER_MARKS.has(each));
   return isGenerated || name === ".git" ? "link" : "copy";
-};
-
-/** Deno cannot load packages through separate links in a `node_modules` that it manages, so we link all of that. */
-function choosePackagesTreatment(names: readonly string[]): Treatment {
-  return names.includes(CACHE_NAME) && !names.includes(".deno") ? "link packages" : "link";
 }
 
-/** Reads folders asynchronously, because this thread may be delivering the messages of another run. */
-async function* walk(top: string, choose: ChooseTreatment): AsyncIterable<readonly [string, Entry]> {
-  const folders = [top];
-  // The iterator also visits the folders that the loop appends.
-  for (const folder of folders) {
-    // Treat an unreadable folder as empty, because the nodes could not read it either.
-    const names = await readdir(folder).catch(() => []);
-    const treatment = folder === top ? "copy" : choose(folder, names);
-    if (treatment === "link") yield [folder, createLink(folder)];
-    if (treatment === "link" || treatment === "skip") continue;
-    if (folder !== top) yield [folder, { kind: "folder", stamp: `folder ${statIfPresent(folder)?.mode}` }];
-    for (const name of names) {
-      const path = join(folder, name);
-      const isPackage = treatment === "link packages" && name !== CACHE_NAME;
-      const entry = isPackage ? createLink(path) : ifAccessible(() => readEntry(path));
-      if (entry?.kind === "folder") folders.push(path);
-      else if (entry !== undefined) yield [path, entry];
-    }
+async function* walk(tops: readonly string[], read: (path: string) => Promise<Reading>): Entries {
+  const paths = [...tops];
+  // The iterator also visits the paths that the loop appends.
+  for (const path of paths) {
+    const { entries, children } = await read(path);
+    yield* entries;
+    for (const child of children) paths.push(child);
   }
+}
+
+/**
+ * Reads asynchronously, because this thread may be delivering the messages of another run. Treats an unreadable
+ * folder as empty, because the nodes could not read it either.
+ */
+function readNames(folder: string): Promise<readonly string[]> {
+  return readdir(folder).catch(() => []);
+}
+
+async function listChildren(folder: string): Promise<readonly string[]> {
+  return (await readNames(folder)).map((name) => join(folder, name));
+}
+
+async function readCopy(path: string): Promise<Reading> {
+  const entry = ifAccessible(() => readEntry(path));
+  if (entry === undefined) return NOTHING;
+  if (entry.kind !== "folder") return toLeaf(path, entry);
+  const stamp = `folder ${statIfPresent(path)?.mode}`;
+  return { entries: [[path, { kind: "folder", stamp }]], children: await listChildren(path) };
+}
+
+/** Returns what the copy of `project` has in place of `path`. */
+export async function readOriginal(path: string, project: string): Promise<Reading> {
+  const entry = path === project ? FOLDER : ifAccessible(() => readEntry(path));
+  if (entry === undefined) return NOTHING;
+  if (entry.kind !== "folder") return toLeaf(path, adaptForCopy(path, entry, project));
+  const names = await readNames(path);
+  switch (path === project ? "copy" : chooseTreatment(path, names)) {
+    case "copy":
+      return { entries: [[path, FOLDER]], children: names.map((name) => join(path, name)) };
+    case "link":
+      return toLeaf(path, createLink(path));
+    case "link packages":
+      return linkPackages(path, project, names.includes(CACHE_NAME) ? [join(path, CACHE_NAME)] : []);
+    case "skip":
+      return NOTHING;
+  }
+}
+
+function toLeaf(path: string, entry: Entry): Reading {
+  return { entries: [[path, entry]], children: [] };
+}
+
+/**
+ * Links to the contents of a `node_modules` folder with as few links as possible. A workspace's own packages lead into
+ * the copy, and everything else to the original.
+ *
+ * @param copied - the entries to copy instead
+ */
+function linkPackages(packages: string, project: string, copied: readonly string[]): Reading {
+  const workspaceLinks = findWorkspaceLinks(packages, project);
+  const exceptions = [...copied, ...workspaceLinks.keys()];
+  const entries: (readonly [string, Entry])[] = [];
+  const paths = [packages];
+  // The iterator also visits the paths that the loop appends.
+  for (const path of paths) {
+    if (copied.includes(path)) continue;
+    if (exceptions.some((exception) => exception.startsWith(`${path}/`))) {
+      entries.push([path, FOLDER]);
+      paths.push(...listNames(path).map((name) => join(path, name)));
+    } else entries.push([path, createLink(workspaceLinks.get(path) ?? path)]);
+  }
+  return { entries, children: copied };
 }
 
 function readEntry(path: string): Entry {
@@ -130,8 +175,7 @@ function createLink(target: string): Entry {
 }
 
 function adaptForCopy(path: string, entry: Entry, folder: string): Entry {
-  if (entry.kind === "folder") return FOLDER;
-  if (entry.kind === "file" || entry.target === path) return entry;
+  if (entry.kind !== "link" || entry.target === path) return entry;
   const target = resolve(dirname(path), entry.target);
   if (!isWithin(target, folder)) return ifAccessible(() => readLinkedData(target)) ?? entry;
   // Make an absolute link into the folder relative, because it would otherwise lead out of the copy.
@@ -156,35 +200,14 @@ function listSurroundings(folder: string): Listing {
   for (const child of listAncestors(folder).slice(0, -1).toReversed()) {
     for (const name of listNames(dirname(child))) {
       const sibling = join(dirname(child), name);
-      listing.set(sibling, createLink(sibling));
+      // Node also searches for packages in the folders above the project.
+      const hasPackages = sibling !== child && name === "node_modules" && !existsSync(join(sibling, ".deno"));
+      const { entries } = hasPackages
+        ? linkPackages(sibling, folder, [])
+        : toLeaf(sibling, createLink(sibling));
+      for (const [path, entry] of entries) listing.set(path, entry);
     }
     listing.set(child, FOLDER);
   }
   return listing;
-}
-
-function countBytes(entry: Entry): number {
-  return entry.kind === "file" ? entry.bytes : 0;
-}
-
-/** Returns the entry of `folder`, or the `node_modules/.cache` in it, that accounts for the most of `contents`. */
-function findLargest(folder: string, contents: Listing, measure: (entry: Entry) => number): string {
-  const sizes = new Map<string, number>();
-  for (const [path, entry] of contents) {
-    const names = relative(folder, path).split(sep);
-    const packagesIndex = names.indexOf("node_modules");
-    const isInCache = packagesIndex >= 0 && names[packagesIndex + 1] === CACHE_NAME;
-    const name = join(...names.slice(0, isInCache ? packagesIndex + 2 : 1));
-    sizes.set(name, (sizes.get(name) ?? 0) + measure(entry));
-  }
-  const [name] = sizes.entries().reduce((largest, each) => (each[1] > largest[1] ? each : largest));
-  return name;
-}
-
-function refuse(limit: string, largest: string): never {
-  throw new FolderTooLarge(
-    `Nodes run in a copy of your current folder, but it contains more than ${limit}. ` +
-      `The largest entry found is ${JSON.stringify(largest)}. Move that out, or run from a smaller folder. ` +
-      "If the nodes need a subfolder that you move, leave a symbolic link to it.",
-  );
 }

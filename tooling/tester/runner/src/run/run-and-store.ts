@@ -12,6 +12,7 @@ import type { SavedFile, TraceEvent } from "@gossip-glomers/trace";
 import { createRunStore, type RunStore } from "@gossip-glomers/trace/store";
 import { toCaveatFile } from "../store/caveat-file.ts";
 import { prepareStore } from "../store/prepare-store.ts";
+import { CrashInIncompleteCopy } from "./incomplete-copy.ts";
 import { describeRealModulesCaveat } from "./real-modules.ts";
 import { type CompletedRun, type RunControls, runForVerdict } from "./run-test.ts";
 import { type Test, type TestCase, withSubjectDefaults } from "./test.ts";
@@ -79,7 +80,8 @@ export async function runAndStoreLive(
   if (isWanted()) getStore();
   const run = await runForVerdict(test, { ...controls, trace: { write }, onRestart }).catch(
     (error: unknown) => {
-      if (error instanceof WorkloadError) opened?.finish(createCrashedOutcome([], error.message).results);
+      if (error instanceof WorkloadError || error instanceof CrashInIncompleteCopy)
+        opened?.finish(createCrashedOutcome([], error.message).results);
       opened?.close();
       throw error;
     },

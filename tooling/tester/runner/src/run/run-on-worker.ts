@@ -7,6 +7,7 @@ import type { ResolvedModule } from "@gossip-glomers/host/runtime";
 import type { JobListener } from "@gossip-glomers/host/worker/simulation-worker";
 import type { TraceEvent } from "@gossip-glomers/trace";
 import type { BaseRunConfig, HostRun } from "./host-run.ts";
+import { refuseCrashInIncompleteCopy } from "./incomplete-copy.ts";
 import type {
   ExploreLimits,
   ExploreProgress,
@@ -122,6 +123,7 @@ async function performAndJudge(
     { ...config, options, seed, mayShareState },
     { events, stopReason, wallClockDay },
   );
+  refuseCrashInIncompleteCopy(outcome, { copy: pool.copyPlan, areProcesses: false, signal: config.signal });
   const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
   const run = { outcome, machineLoad: null, files: isValid ? [] : files, ioReach };
   return { ...result.summary, run };

@@ -11,11 +11,12 @@ import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";
 import { createProgram } from "@gossip-glomers/programs/program";
+import type { Notify } from "@gossip-glomers/programs/resolve-subject";
 import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
 import { killMarked, markNodes } from "@gossip-glomers/simulator/node";
 import { interruptOnDisconnect, receiveTask, serveOnlyTask } from "../../process/child-side.ts";
 import { requestOnlyTask, sendTask } from "../../process/parent-side.ts";
-import { toSurroundings } from "../../program/surroundings.ts";
+import { notifyOnStderr, toSurroundings } from "../../program/surroundings.ts";
 import { TailBuffer } from "../../tail-buffer.ts";
 import type { Context } from "../../terminal/context.ts";
 import { exitCode } from "../../terminal/exit-code.ts";
@@ -29,14 +30,15 @@ interface ChildTask extends PartTask {
 }
 
 type Question = "worth shrinking?" | "alone?";
-type Note = PartProgress | Question;
+type Note = PartProgress | Question | { readonly oneTimeNote: string };
 
 /** The parent's side. */
 export async function runPartInChild(
   task: PartTask,
-  { entryPoint, interruption, directory, watch, isWorthShrinking, waitUntilAlone }: Context & PartContext,
+  context: Context & PartContext,
   onProgress: ProgressListener,
 ): Promise<PartResult> {
+  const { entryPoint, interruption, directory, watch, isWorthShrinking, waitUntilAlone } = context;
   const childTask: ChildTask = { ...task, mark: randomUUID() };
   const child = fork(entryPoint, ["part"], { cwd: directory, stdio: ["ignore", "ignore", "pipe", "ipc"] });
   const stderrTail = new TailBuffer();
@@ -44,6 +46,7 @@ export async function runPartInChild(
   function onNote(note: Note): void {
     if (note === "worth shrinking?") void isWorthShrinking().then((answer) => sendTask(child, answer));
     else if (note === "alone?") void waitUntilAlone().then(() => sendTask(child, true));
+    else if ("oneTimeNote" in note) toSurroundings(context).notify("one-time note", note.oneTimeNote);
     else onProgress(note);
   }
   const end = await requestOnlyTask<ChildTask, Note, PartResult>(child, childTask, onNote, interruption);
@@ -84,8 +87,10 @@ export async function runPartForParent(context: Context): Promise<void> {
       isWorthShrinking: () => ask("worth shrinking?"),
       waitUntilAlone: async () => void (await ask("alone?")),
     };
+    const notifyUser: Notify = (kind, text) =>
+      kind === "one-time note" ? notify({ oneTimeNote: text }) : notifyOnStderr(kind, text);
     // The parent has run the build command.
-    const program = createProgram(task.subject, toSurroundings(context));
+    const program = createProgram(task.subject, { ...context, notify: notifyUser });
     return runPart(task, program, partContext, notify).catch(toErrorResult).finally(stopListening);
   });
 }

@@ -39,7 +39,7 @@ export async function prepareProgram(
   // If the user named the program, do not log the build notice, because scripts may expect an empty stderr.
   if (language?.compilation === "slow") await showBuild(compile, origin !== "named", context);
   else if (language !== null && isFromFolder) await compile();
-  // Loading a script checks that its folder is small enough to copy.
+  // Loading a script plans the copy of its folder, and notes what that omits.
   else if (language === null && origin !== "solutions") await program.load();
 
   await rememberIfNamed(program, parts, context);

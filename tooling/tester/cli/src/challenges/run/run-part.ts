@@ -2,12 +2,12 @@
 import { decide } from "@gossip-glomers/challenges";
 import { OptionError } from "@gossip-glomers/engine";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
-import { FolderTooLarge } from "@gossip-glomers/programs/copy/list-folder";
 import type { Program } from "@gossip-glomers/programs/program";
 import type { TestSubject } from "@gossip-glomers/programs/resolved-subject";
 import { listEvidence } from "@gossip-glomers/runner/parts/execute-plan";
 import { makeRuns } from "@gossip-glomers/runner/parts/make-runs";
 import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
+import { CrashInIncompleteCopy } from "@gossip-glomers/runner/run/incomplete-copy";
 import { detectFalseStart } from "../../program/wrong-guess.ts";
 import { createErrorResult, EMPTY_REPORT, type PartResult, type Report } from "../part-result.ts";
 import { explainVerdict, getShownRun } from "./explain-verdict.ts";
@@ -69,8 +69,8 @@ export async function runPart(
 }
 
 export function toErrorResult(error: unknown): PartResult {
-  // A refused folder says nothing about the node, so it stops the command instead of failing the part.
-  if (error instanceof FolderTooLarge) throw error;
+  // A crash in an incomplete copy says nothing about the node, so it stops the command instead of failing the part.
+  if (error instanceof CrashInIncompleteCopy) throw error;
   if (error instanceof OptionError) return createErrorResult(error.message);
   throw error;
 }

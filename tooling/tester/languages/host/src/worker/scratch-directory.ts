@@ -9,12 +9,17 @@ import { constants, cpSync, lstatSync, mkdirSync, mkdtempSync, rmSync } from "no
 import { join, relative } from "node:path";
 import { RunFolders } from "@gossip-glomers/simulator/node";
 import { ifAccessible, listNames } from "@gossip-glomers/trace/file-system";
+import type { CopyPlan } from "../build/executable.ts";
 import { createCopyRoot } from "../files/copy-roots.ts";
 import { setCopyRoot } from "./current-copy.ts";
 import type { SimulationWorker } from "./simulation-worker.ts";
 
-/** Copies the user's folder to its own path below the empty folder `root`, and returns the copy's path. */
-export type CopyProject = (root: string) => Promise<string>;
+export interface ProjectCopier {
+  /** Copies the user's folder to its own path below the empty folder `root`, and returns the copy's path. */
+  copy(root: string): Promise<string>;
+  /** Set once `copy` has been called. */
+  readonly plan?: CopyPlan | undefined;
+}
 
 /** The right to change the working directory. */
 export interface Turn {
@@ -39,7 +44,7 @@ interface Project {
 interface Absence {
   readonly userDirectory: string;
   readonly workers: Set<SimulationWorker>;
-  readonly projects: Map<CopyProject, Project>;
+  readonly projects: Map<ProjectCopier, Project>;
   /** `stamp` describes this copy and its source, as they were before the run. */
   latestRun?: { readonly root: string; readonly stamp: string };
 }
@@ -53,13 +58,13 @@ export function getUserDirectory(): string {
 }
 
 export function withScratchDirectory<Result>(
-  copyProject: CopyProject,
+  copier: ProjectCopier,
   work: (turn: Turn) => Promise<Result>,
 ): Promise<Result> {
   return enqueue(async () => {
     absence ??= { userDirectory: process.cwd(), workers: new Set(), projects: new Map() };
-    const project = absence.projects.get(copyProject) ?? (await createProject(copyProject));
-    absence.projects.set(copyProject, project);
+    const project = absence.projects.get(copier) ?? (await createProject(copier));
+    absence.projects.set(copier, project);
     return work(createTurn(absence, project));
   });
 }
@@ -88,9 +93,9 @@ function enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
   return result;
 }
 
-async function createProject(copyProject: CopyProject): Promise<Project> {
+async function createProject(copier: ProjectCopier): Promise<Project> {
   const root = createCopyRoot();
-  const workingDirectory = await copyProject(root);
+  const workingDirectory = await copier.copy(root);
   return { folders: new RunFolders(), root, workingDirectory };
 }
 

@@ -1,0 +1,105 @@
+/**
+ * Decides what a copy contains. If the project exceeds a limit, the copy omits its largest entries until it fits.
+ * It does not link to them, because a node could then delete the originals.
+ */
+import { realpathSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { CopyPlan } from "@gossip-glomers/host/build/executable";
+import { isWithin } from "@gossip-glomers/host/files/project-files";
+import { isManifest, isSource } from "@gossip-glomers/host/files/source-tree";
+import { ifAccessible, listEntries, statIfPresent } from "@gossip-glomers/trace/file-system";
+import { findProject, isPackage } from "./find-project.ts";
+import { isCopied, readOriginal, walkOriginals } from "./list-folder.ts";
+
+export const LIMITS = { entries: 20_000, bytes: 500 * 2 ** 20 } as const;
+
+type Unit = keyof typeof LIMITS;
+
+/** A file or folder that the copy contains or omits as a whole. */
+interface Candidate extends Record<Unit, number> {
+  readonly path: string;
+  /** The files in it that exceed the limit on their own. They are always omitted, and do not count. */
+  readonly hugeFiles: string[];
+}
+
+/** The folders that exceed a limit, with their modification times. A command plans a copy for each part. */
+const oversizedFolders = new Set<string>();
+
+/** Returns the folder that a copy for `directory` covers. */
+export function findCopiedFolder(directory: string): string {
+  const project = findProject(directory);
+  // The project's copy would only link to a directory in `node_modules`, for example.
+  return isCopied(join(directory, "file"), project) ? project : directory;
+}
+
+/**
+ * @param directory - the user's current folder
+ * @param programPaths - absolute paths that the copy never omits. It may omit entries of a folder among them.
+ */
+export async function planCopy(directory: string, programPaths: readonly string[]): Promise<CopyPlan> {
+  const folder = findCopiedFolder(directory);
+  const targets = programPaths.map((path) => ifAccessible(() => realpathSync(path)) ?? path);
+  const requiredPaths = [directory, ...programPaths, ...targets];
+  const candidates: Candidate[] = [];
+  const looseFiles: string[] = [];
+
+  const paths = [folder];
+  // The iterator also visits the paths that the loop appends.
+  for (const path of paths) {
+    const isRequired = requiredPaths.some((required) => isWithin(required, path));
+    // Split a package too, so that its code stays in the copy without its large cache or build output.
+    if (!isRequired && !isPackage(path) && basename(path) !== "node_modules") {
+      candidates.push(await measure(path, folder));
+      continue;
+    }
+    const { children } = await readOriginal(path, folder);
+    const surplus = new Set(children.length > LIMITS.entries ? listDataFiles(path) : []);
+    for (const child of children) {
+      if (surplus.has(child) && !requiredPaths.includes(child)) looseFiles.push(child);
+      else paths.push(child);
+    }
+  }
+
+  const fitting = dropLargest(dropLargest(candidates, "bytes"), "entries");
+  const dropped = new Set(candidates).difference(new Set(fitting));
+  const omitted = [...dropped].map(({ path }) => path);
+  const hugeFiles = fitting.flatMap((candidate) => candidate.hugeFiles);
+  return { folder, directory, omitted: new Set([...omitted, ...hugeFiles, ...looseFiles]) };
+}
+
+/** If one folder has too many files, these go first. Each is smaller than a subfolder, which may contain code. */
+function listDataFiles(folder: string): readonly string[] {
+  const isData = (name: string): boolean => !name.startsWith(".") && !isSource(name) && !isManifest(name);
+  const files = listEntries(folder).filter((entry) => entry.isFile() && isData(entry.name));
+  return files.map(({ name }) => join(folder, name));
+}
+
+/** Stops at the first limit, so that the time does not grow with the folder. */
+async function measure(path: string, project: string): Promise<Candidate> {
+  const stamp = `${path} ${statIfPresent(path)?.mtimeMs}`;
+  const oversized = { path, entries: Infinity, bytes: Infinity, hugeFiles: [] };
+  if (oversizedFolders.has(stamp)) return oversized;
+  const candidate: Candidate = { path, entries: 0, bytes: 0, hugeFiles: [] };
+  for await (const [file, entry] of walkOriginals(path, project)) {
+    const bytes = entry.kind === "file" ? entry.bytes : 0;
+    if (bytes > LIMITS.bytes) candidate.hugeFiles.push(file);
+    else candidate.bytes += bytes;
+    candidate.entries++;
+    if (candidate.entries <= LIMITS.entries && candidate.bytes <= LIMITS.bytes) continue;
+    oversizedFolders.add(stamp);
+    return oversized;
+  }
+  return candidate;
+}
+
+/** Returns the smallest candidates that together stay within the limit. */
+function dropLargest(candidates: readonly Candidate[], unit: Unit): readonly Candidate[] {
+  const fitting: Candidate[] = [];
+  let total = 0;
+  for (const candidate of candidates.toSorted((a, b) => a[unit] - b[unit])) {
+    total += candidate[unit];
+    if (total > LIMITS[unit]) break;
+    fitting.push(candidate);
+  }
+  return fitting;
+}
