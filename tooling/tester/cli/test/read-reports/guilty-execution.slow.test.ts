@@ -174,3 +174,80 @@ test("a stalled election lists the tick that sent the lost request, and the firs
   expect(out).toMatch(/n0 runs at 0\.3 s.*→ n1 request_vote.*n0 runs at 1\.2 s.*false.*deadline = /s);
   expect(out).not.toContain("handles message");
 });
+
+/** n0 holds each write until a peer acknowledges its copy. At 1.5 s, n1 announces that it has taken over. */
+function createLeader(onTakeover: string): string {
+  return `import { answer, ask, on, post, self } from "./wire.mjs";
+    const store = new Map();
+    const waiting = new Set();
+    on.write = async (request) => {
+      const { key, value } = request.body;
+      store.set(key, value);
+      waiting.add(request);
+      await ask("n1", { type: "copy", key, value }).catch(() => {});
+      if (waiting.delete(request)) answer(request);
+    };
+    on.copy = (request) => {
+      store.set(request.body.key, request.body.value);
+      answer(request);
+    };
+    on.takeover = () => {
+      for (const request of waiting) {
+        ${onTakeover};
+      }
+      waiting.clear();
+    };
+    on.ping = answer;
+    on.read = async (request) => {
+      await ask("n2", { type: "ping" });
+      answer(request, { value: store.get(request.body.key) });
+    };
+    setTimeout(() => self.id === "n1" && post("n0", { type: "takeover" }), 1500);`;
+}
+
+/** Writes twice at n0 and reads at n1. The `links` are slow during the second write. */
+function delaySecondWrite(links: string): string[] {
+  const operations = ["0.5s n0 write [7 58]", "1.2s n0 write [7 190]", "3s n1 read [7 nil]"];
+  return [...script("lin-kv", 3, ...operations, `1.1-1.3s delay ${links} 3000ms`), "--no-final-phase"];
+}
+
+test("a refused write that became visible lists the handler that refused it, and not the read", async () => {
+  const source = createLeader(
+    'post(request.src, { type: "error", code: 11, in_reply_to: request.body.msg_id })',
+  );
+  const rows = await listRows(source, delaySecondWrite("n1->n0"));
+  expect(rows).toMatch(/→ c\d+ error \{"code":11\}/);
+  expect(rows).toContain("waiting.clear()");
+  expect(rows).not.toContain("read_ok");
+});
+
+test("a write that was confirmed before its copy arrived lists the handler that confirmed it", async () => {
+  const source = createLeader("answer(request, {})");
+  const rows = await listRows(source, delaySecondWrite("n0->n1"));
+  expect(rows).toMatch(/answer\(request, \{\}\).*→ c\d+ write_ok/);
+  expect(rows).toContain("waiting.clear()");
+});
+
+test("a store that needs no majority still lists the peer that answered a read with an old value", async () => {
+  const source = `import { answer, ask, on, post, self } from "./wire.mjs";
+    const versions = [];
+    on.write = (request) => {
+      const { key, value } = request.body;
+      versions.push({ value, time: Date.now() });
+      for (const peer of self.peers) post(peer, { type: "copy", key, version: { value, time: Date.now() } });
+      answer(request);
+    };
+    on.copy = ({ body }) => versions.push(body.version);
+    on.get = (request) => {
+      const newest = versions.at(0);
+      answer(request, { newest });
+    };
+    on.read = async (request) => {
+      const { key } = request.body;
+      const replies = await Promise.all(self.peers.map((peer) => ask(peer, { type: "get", key })));
+      const found = replies.map(({ body }) => body.newest).sort((a, b) => a.time - b.time);
+      answer(request, { value: found.at(-1).value });
+    };`;
+  const rows = await listRows(source, delaySecondWrite("n0->n1 n0->n2"));
+  expect(rows).toContain("versions.at(0)");
+});

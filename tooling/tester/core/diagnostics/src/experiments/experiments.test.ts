@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { checkEcho, checkSetFull } from "@gossip-glomers/checkers";
+import { checkEcho, checkLinearizableByKey, checkSetFull } from "@gossip-glomers/checkers";
 import { runOfEvents } from "@gossip-glomers/trace";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { expect, test } from "vitest";
@@ -45,4 +45,19 @@ test.each([
   } as const;
   const [first] = applyExperiments(run, findings, experiments);
   expect(first?.phrases.details.some(({ id }) => id === "passes-without-faults")).toBe(mentionsPartitions);
+});
+
+test("partitions are named if they led to a false reply, although the diagram shows no lost message", () => {
+  const story = join(import.meta.dirname, "../../test/stories/lin-kv--refused-forward-is-duplicated");
+  const run = runOfEvents(readTrace(story).events);
+  const options = { availability: null, maelstromCompat: false };
+  const { findings } = judgeAndDiagnose(run, checkLinearizableByKey, options);
+  const experiments = {
+    withoutFaults: "passed",
+    needed: ["partition"],
+    unofficial: [],
+    withoutPreemption: null,
+  } as const;
+  const [first] = applyExperiments(run, findings, experiments);
+  expect(first?.phrases.details.map(({ id }) => id)).toContain("passes-without-faults");
 });

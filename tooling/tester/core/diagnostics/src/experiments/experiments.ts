@@ -107,9 +107,11 @@ function applyFaultlessTrial(run: Run, finding: Finding, experiments: Experiment
 
 /**
  * Whether mentioning the faults would mislead the user. A fault that only drops messages suggests a missing
- * retry. But if the proven cause involves no lost message, the fault merely changed the timing.
+ * retry. But if the proven cause involves no lost message, the fault merely changed the timing. A false
+ * reply to an update is an exception, because it usually follows a timeout or an election that the fault caused.
  */
 function wouldMislead(finding: Finding, needed: readonly FaultName[]): boolean {
+  if (finding.story.steps.some(({ isContradicted }) => isContradicted)) return false;
   const isWrongResult = getTraits(finding).question === null;
   const onlyLose = needed.length > 0 && needed.every((fault) => LOSING_FAULTS.has(fault));
   const showsLoss = finding.story.steps.some(({ role }) => role === "lost");

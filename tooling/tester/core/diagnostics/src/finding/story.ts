@@ -125,6 +125,8 @@ export type StoryStep = {
   readonly takes?: readonly string[];
   /** Marks the symptom: a reply that is incorrect. */
   readonly isWrong?: boolean;
+  /** Marks the reply to an update, if a later operation contradicts it. The report follows that update. */
+  readonly isContradicted?: boolean;
   /**
    * Marks the root cause: the step that `because` blames, such as a lost message. If the mistake is inside a
    * node, it is the first wrong reply. A story has at most one.

@@ -42,6 +42,7 @@ import {
   type RegisterCall,
   summarizeCall,
 } from "./operations.ts";
+import { traceReply } from "./reply-trail.ts";
 
 /**
  * The step budget for each linearizability search in `findFailureThatResolves`. The search also gets one
@@ -235,6 +236,7 @@ export function explainAppliedFailure(run: Run, failure: AppliedFailure): Findin
     isObserved: observer !== undefined,
   });
   const attempts = rejected === undefined ? [answered] : [answered, rejected];
+  const trail = observer === undefined ? [] : traceReply(run, update, observer.completedAt);
   return buildCase({
     headline,
     facts: [
@@ -249,10 +251,10 @@ export function explainAppliedFailure(run: Run, failure: AppliedFailure): Findin
     ),
     steps: listWitnessSteps(run, {
       operations: [
-        describeCall(update, { isWrong: true }),
+        describeCall(update, { isWrong: true, ...(observer && { isContradicted: true }) }),
         ...(observer === undefined ? [] : [describeCall(observer)]),
       ],
-      messages: attempts.flatMap(({ request, reply }) => [request, reply]),
+      messages: [...attempts.flatMap(({ request, reply }) => [request, reply]), ...trail],
     }),
     at: (observer ?? update).end.time,
   });

@@ -25,6 +25,7 @@ import {
   type SendEvent,
   type TracePosition,
 } from "@gossip-glomers/trace";
+import { mayCarry } from "../evidence/carriers.ts";
 import { findHandling, type Handling, nameHandler } from "../evidence/handling.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { StepMarks } from "../steps/steps.ts";
@@ -134,6 +135,11 @@ export function describeCall(
   reply: StepMarks = {},
 ): WitnessOperation {
   return { operation: outcome === "info" ? invocation : end, reply };
+}
+
+/** Whether any fields of a message equal the update's key and new value, which may be a coincidence. */
+export function mayCarryUpdate(message: SendEvent, { key, newValue }: RegisterCall): boolean {
+  return mayCarry(message, [key, newValue]);
 }
 
 /**

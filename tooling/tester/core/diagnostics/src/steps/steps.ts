@@ -49,7 +49,7 @@ const QUOTED_LOG_FUNCTIONS: ReadonlySet<string> = new Set([
 
 const UNKNOWN_NODE = "a node";
 
-type Mark = "gives" | "takes" | "isWrong" | "isGuilty";
+type Mark = "gives" | "takes" | "isWrong" | "isContradicted" | "isGuilty";
 
 /**
  * The step fields that a caller may set. All other fields are derived from the run. They are typed as

@@ -42,15 +42,18 @@ export const MESSAGE_PROOFS: Proofs = {
     ({ key, operation, isObserved }, raw, shown) => {
       const hasUpdate = ({ body }: RawMessage) =>
         containsNumber(body, key) && containsNumber(body, operation.written);
-      const isRefused = shown.some(
+      const refused = shown.filter(
         (request) =>
           isClient(request.src) &&
           hasType(request, operation.f) &&
           hasUpdate(request) &&
           !listReplies(raw, request).every(isSuccess),
       );
+      // The update may have left the node after the error, or not at all.
+      if (isObserved)
+        return refused.some((request) => listReplies(raw, request).some(({ src }) => src === operation.node));
       const attempts = shown.filter((message) => message.src === operation.node && hasUpdate(message));
-      return isRefused && attempts.some((attempt) => isObserved || listReplies(raw, attempt).some(isSuccess));
+      return refused.length > 0 && attempts.some((attempt) => listReplies(raw, attempt).some(isSuccess));
     },
   ),
 

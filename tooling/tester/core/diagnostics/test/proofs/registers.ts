@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Proofs } from "./proof.ts";
 import { mayHaveExecuted } from "./raw-operations.ts";
 import { listCalls, type RawCall } from "./raw-registers.ts";
-import { isClient, isNode, NEVER, type RawTrace } from "./raw-trace.ts";
+import { containsNumber, isClient, isNode, NEVER, type RawTrace } from "./raw-trace.ts";
 
 /** Whether `node` sent a peer a message and then heard back, between two positions. */
 function makesRoundTrip(raw: RawTrace, node: string, start: number, end: number): boolean {
@@ -44,6 +44,34 @@ function isAnsweredLocally(raw: RawTrace, call: RawCall, fact: { node: string; f
   });
 }
 
+/**
+ * Whether `node` answered a request for the update, from the client or a peer, while its messages with that update
+ * had reached only a minority. The node itself counts, and so do the nodes that it reached through others.
+ */
+function isConfirmedEarly(raw: RawTrace, { key, written, request, reply }: RawCall, node: string): boolean {
+  const carriers = raw.messages.filter(
+    ({ body: { msg_id: _id, in_reply_to: _requestId, ...payload }, sendPosition }) =>
+      sendPosition >= request.sendPosition &&
+      containsNumber(payload, key) &&
+      containsNumber(payload, written),
+  );
+  const cluster = new Set(raw.messages.map(({ dest }) => dest).filter(isNode));
+  return carriers.some((asked) => {
+    const answer = raw.replyTo(asked) ?? reply;
+    if (asked.dest !== node || answer?.src !== node || answer.sendPosition > (reply?.sendPosition ?? 0))
+      return false;
+    const copies = carriers.filter(
+      ({ dest, sendPosition, arrivalPosition }) =>
+        isNode(dest) && sendPosition > asked.arrivalPosition && arrivalPosition < answer.sendPosition,
+    );
+    const holders = new Set([node]);
+    for (const { src, dest } of copies) {
+      if (holders.has(src)) holders.add(dest);
+    }
+    return holders.size * 2 <= cluster.size;
+  });
+}
+
 function isNullRead({ f, isOk, found }: RawCall): boolean {
   return f === "read" && isOk && found === "nothing";
 }
@@ -72,6 +100,21 @@ export const REGISTER_PROOFS: Proofs = {
 
   "register-no-round-trip": (fact, raw, shown) =>
     listCalls(raw).some((call) => shown.includes(call.request) && isAnsweredLocally(raw, call, fact)),
+
+  "register-confirmed-early": ({ node, value }, raw, shown) =>
+    listCalls(raw).some(
+      (call) =>
+        call.isOk &&
+        call.written === value &&
+        shown.includes(call.request) &&
+        isConfirmedEarly(raw, call, node),
+    ),
+
+  "register-error-is-definite": ({ code }, raw, shown) =>
+    listCalls(raw).some(
+      ({ end, request, reply }) =>
+        end.type === "fail" && shown.includes(request) && reply?.body.code === code,
+    ),
 
   "register-null-reads": (fact, raw) => {
     const reads = listCalls(raw).filter(({ f, isOk }) => f === "read" && isOk);
