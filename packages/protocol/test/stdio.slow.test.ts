@@ -195,6 +195,12 @@ describe("options", () => {
     });
   });
 
+  test("an invalid GLOMERS_CLIENT_TIMEOUT_MS is named, with exit code 2", async () => {
+    const { code, stderr } = await start(bin.path, [], { GLOMERS_CLIENT_TIMEOUT_MS: "20s" }).ended;
+    expect(code).toBe(2);
+    expect(stderr).toContain('GLOMERS_CLIENT_TIMEOUT_MS must be a number above 0, not "20s"');
+  });
+
   test("a LOG_LEVEL in another program's spelling is accepted without a warning", async () => {
     const node = await startInitialised([], { LOG_LEVEL: "INFO" });
     expect(await expectHealthy(node)).toBe("");
