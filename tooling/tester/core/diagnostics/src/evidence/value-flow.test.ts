@@ -1,5 +1,6 @@
+import { ASK_AGAIN } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { runOfEvents, type SendEvent } from "@gossip-glomers/trace";
+import { runOfEvents, type SendEvent, type TraceEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { ValueFlow } from "./value-flow.ts";
 
@@ -11,7 +12,11 @@ const LAST = 19;
  * Clients write the values up to `LAST`. Each node sends `encode(value)` to both peers, and later n0 sends n1
  * the `late` bodies. Returns the bodies that count as carriers of `LAST`.
  */
-function findCarriers(encode: (value: number) => readonly Body[], late: readonly Body[] = []) {
+function findCarriers(
+  encode: (value: number) => readonly Body[],
+  late: readonly Body[] = [],
+  finalEvents: readonly TraceEvent[] = [],
+) {
   const values = Array.from({ length: LAST + 1 }, (_, value) => value);
   const script = new Script();
   for (const value of values) {
@@ -24,7 +29,7 @@ function findCarriers(encode: (value: number) => readonly Body[], late: readonly
   for (const body of late) script.message(300, "n0", "n1", body);
   for (const node of ["n0", "n1", "n2"])
     script.operation(400, 1, node, "read", null, { at: 401, type: "ok", value: values });
-  const flow = ValueFlow.of(runOfEvents(script.events));
+  const flow = ValueFlow.of(runOfEvents([...script.events, ...finalEvents]));
   const written = flow.writtenValues.find(LAST);
   if (written === undefined) throw new Error("the last value was not written");
   const [spread] = flow.traceSpreads([written]);
@@ -33,6 +38,18 @@ function findCarriers(encode: (value: number) => readonly Body[], late: readonly
 
 test("the only field with values is their carrier", () => {
   expect(findCarriers((value) => [{ m: value }])).toStrictEqual({
+    carriers: [{ m: LAST }, { m: LAST }],
+    isCertain: true,
+  });
+});
+
+test("a field stays a carrier if it passes on the new value of a retry in the final phase", () => {
+  const retry = { index: 999, time: 5e8, type: "invoke", process: 0, f: ASK_AGAIN, final: true } as const;
+  const retryEvents: readonly TraceEvent[] = [
+    { kind: "op", at: retry.time, op: { ...retry, value: { type: "broadcast", message: 44 } } },
+    { kind: "send", at: retry.time, id: 999, src: "n0", dest: "n1", body: { m: 44 } },
+  ];
+  expect(findCarriers((value) => [{ m: value }], [], retryEvents)).toStrictEqual({
     carriers: [{ m: LAST }, { m: LAST }],
     isCertain: true,
   });
