@@ -84,8 +84,8 @@ function hasIllegalCode(reply: SendEvent | undefined): boolean {
  * request, and a reply to another receiver, such as a peer that should relay it.
  */
 function isCertainlyWrong({ request, reply, msgId }: UnmatchedReply): boolean {
-  if (reply.src === request.src) return true;
   const inReplyTo = bodyField(reply, "in_reply_to");
+  if (reply.src === request.src) return inReplyTo === msgId;
   const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
   return reply.dest === request.src && !isForEarlierRequest;
 }

@@ -34,6 +34,10 @@ test.each<[what: string, reply: ScriptedMessage, headline: string]>([
   expect(explain(...reply)[0]?.split("\n")[0]).toBe(headline);
 });
 
+test("does not say that the client wrote a reply that has the addresses of its request", () => {
+  expect(explain("c1", "n0", echoOk(null))[0]).toContain("n0 replies to n0 with in_reply_to null");
+});
+
 test("gives one warning for each node, with a count and the first messages", () => {
   const messages = Array.from({ length: 7 }, (_, i) => [
     ["c1", "n0", echo(i + 1)] as const,

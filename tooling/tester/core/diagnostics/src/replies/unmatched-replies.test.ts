@@ -34,6 +34,13 @@ describe("finds a reply", () => {
     expect(findIds(...first, ["c1", "n0", echo(2)], ["n0", "c1", echoOk(1)])).toEqual([[2, 3]]);
   });
 
+  test.each([echoOk(1), echoOk(null), { type: "echo_ok", msg_id: 1 }])(
+    "that keeps the addresses of its request: %j",
+    (body) => {
+      expect(findIds(["c1", "n0", echo(1)], ["c1", "n0", body])).toEqual([[0, 1]]);
+    },
+  );
+
   test("that goes to the node itself, or to another client", () => {
     expect(findIds(["c1", "n0", echo(1)], ["n0", "n0", echoOk(1)])).toEqual([[0, 1]]);
     expect(findIds(["c1", "n0", echo(1)], ["n0", "c2", echoOk(1)])).toEqual([[0, 1]]);

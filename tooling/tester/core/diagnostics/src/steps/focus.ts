@@ -10,6 +10,7 @@ import { echoOf } from "@gossip-glomers/checkers";
 import {
   bodyField,
   exchangeOf,
+  isUnswappedReply,
   type Operation,
   printExactJson,
   type Run,
@@ -98,7 +99,8 @@ function describeMessage(run: Run, step: Step, focus: Focus): Phrase | undefined
     case "in-reply-to": {
       const inReplyTo = bodyField(message, "in_reply_to");
       return phrase("step-unmatched-reply", {
-        node: from,
+        // Maelstrom's journal does not record who wrote a message, so `from` may be the client.
+        node: isUnswappedReply(message) ? to : from,
         to: to === focus.request.src ? null : to,
         inReplyTo: inReplyTo === undefined ? null : bodyValue(inReplyTo),
       });

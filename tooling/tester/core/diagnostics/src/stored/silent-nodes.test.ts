@@ -30,6 +30,14 @@ test("a node whose fault is in the log is not reported again", () => {
   expect(findSilentNodes(readStoredRun(join(MAELSTROM_RUNS, "echo/012")), new Set(["n0"]))).toEqual([]);
 });
 
+test("a node that replies without swapping src and dest is not silent", () => {
+  const journal = ["echo", "echo_ok", "echo", "echo_ok"].flatMap((type, id) => {
+    const message = { id, src: "c1", dest: "n0", body: { type } };
+    return (["send", "recv"] as const).map((event) => ({ type: event, time: id * 1e9, message }));
+  });
+  expect(findSilentNodes({ journal, nodeLogs: new Map() }, NO_NODES)).toEqual([]);
+});
+
 describe("in a journal", () => {
   const event = (type: "send" | "recv", time: number, src: string, dest: string): JournalEvent => ({
     type,

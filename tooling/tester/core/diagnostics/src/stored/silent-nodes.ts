@@ -7,6 +7,7 @@
  */
 import {
   isClient,
+  isUnswappedReply,
   type JournalEvent,
   type Nanoseconds,
   type Run,
@@ -61,9 +62,10 @@ function findFinalSilences(
   const silences = new Map<string, Silence>();
   for (const event of journal) {
     const { id, src, dest } = event.message;
-    if (event.type === "send" && !isClient(src)) {
-      silences.set(src, { since: messages?.get(id)?.at ?? event.time, unanswered: [] });
-    } else if (event.type === "recv" && isClient(src)) {
+    const sender = isUnswappedReply(event.message) ? dest : src;
+    if (event.type === "send" && !isClient(sender)) {
+      silences.set(sender, { since: messages?.get(id)?.at ?? event.time, unanswered: [] });
+    } else if (event.type === "recv" && isClient(sender)) {
       const silence = silences.getOrInsertComputed(dest, () => ({ since: null, unanswered: [] }));
       silence.unanswered.push(event);
     }
