@@ -9,7 +9,8 @@
 
 import type { Finding } from "../finding/finding.ts";
 import type { StoryCase } from "../finding/story.ts";
-import type { Phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
 
 export function mergeAcrossNodes(findings: readonly Finding[]): readonly Finding[] {
   const merged = new Map<string | Finding, Finding>();
@@ -47,18 +48,27 @@ function merge(first: Finding, second: Finding): Finding {
   };
   // Two checkers may report the same problem on one node.
   const isNewNode = node !== first.node && !alsoAt.includes(node);
+  const count = first.story.count + story.count;
+  const summary = withCaseCount(first.phrases.summary, count);
   return {
     ...first,
+    summary: render(summary),
     severity: second.severity === "error" ? "error" : first.severity,
     story: {
       ...first.story,
       alsoAt: isNewNode ? [...alsoAt, node] : alsoAt,
       others: [...first.story.others, furtherCase],
-      count: first.story.count + story.count,
+      count,
     },
     operations: [...first.operations, ...second.operations],
     messages: [...first.messages, ...second.messages],
     details: [...first.details, ...second.details],
-    phrases: { ...first.phrases, details: [...first.phrases.details, ...second.phrases.details] },
+    phrases: { summary, details: [...first.phrases.details, ...second.phrases.details] },
   };
+}
+
+/** Replaces the count in a finding's summary, which covers only one node's cases. */
+function withCaseCount(summary: readonly Phrase[], count: number): readonly Phrase[] {
+  const sentences = summary.filter(({ id }) => id !== "more-findings");
+  return [...sentences, phrase("more-findings", { count: count - 1 })];
 }

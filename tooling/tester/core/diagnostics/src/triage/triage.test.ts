@@ -1,8 +1,10 @@
 import { checkCounter, checkLinearizableByKey, checkSetFull, checkUniqueIds } from "@gossip-glomers/checkers";
-import { keyword } from "@gossip-glomers/trace";
+import { keyword, runOfEvents } from "@gossip-glomers/trace";
 import { describe, expect, test } from "vitest";
 import { RunBuilder, summarize } from "../../test/run-builder.ts";
-import type { Finding } from "../finding/finding.ts";
+import { type Finding, plainFinding } from "../finding/finding.ts";
+import { phrase } from "../wording/phrase.ts";
+import { triage } from "./triage.ts";
 
 const EXIT = { fault: "exited", code: 1, signal: null, stdout: [], stderr: ["KeyError: 'x'"] } as const;
 
@@ -63,6 +65,17 @@ describe("a crash", () => {
     expect(run.diagnose(checkUniqueIds)).toMatchObject([
       { node: "n1", story: { alsoAt: ["n0", "n2"], count: 3 } },
     ]);
+    expect(run.diagnose(checkUniqueIds)[0]?.summary).toContain("There are 2 more findings.");
+  });
+
+  test.each(["n0", "n1"])("replaces an unanswered request to %s in the final phase", (node) => {
+    const run = new RunBuilder();
+    generate(run, "n0", 1);
+    run.fault("n0", EXIT);
+    const headline = phrase("final-request-unanswered", { node, type: "poll" });
+    const unanswered = plainFinding("no-final-answer", "error", { headline, node });
+    const findings = triage(runOfEvents(run.events), [...run.diagnose(checkUniqueIds), unanswered]);
+    expect(listKinds(findings)).toEqual(["error exited"]);
   });
 });
 

@@ -245,6 +245,8 @@ function mayCause(cause: Finding, effect: Finding): boolean {
  * the same node or operations.
  */
 function replaces(cause: Finding, effect: Finding): boolean {
+  // The final phase tests a healthy cluster, and a cluster in which a node has exited is not healthy.
+  if (effect.kind === "no-final-answer") return getTraits(cause).question === "crash";
   const { absence } = getTraits(effect);
   if (absence === null || absence === "update") return false;
   const isOtherNode = cause.node !== undefined && effect.node !== undefined && cause.node !== effect.node;
