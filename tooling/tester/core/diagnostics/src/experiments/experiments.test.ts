@@ -61,3 +61,18 @@ test("partitions are named if they led to a false reply, although the diagram sh
   const [first] = applyExperiments(run, findings, experiments);
   expect(first?.phrases.details.map(({ id }) => id)).toContain("passes-without-faults");
 });
+
+test("a rerun without a verdict does not clear the faults", () => {
+  const story = join(import.meta.dirname, "../../test/stories/broadcast--told-once");
+  const run = runOfEvents(readTrace(story).events);
+  const { findings } = judgeAndDiagnose(run, checkSetFull, { availability: null, maelstromCompat: false });
+  const experiments = {
+    withoutFaults: "undecided",
+    needed: [],
+    unofficial: [],
+    withoutPreemption: null,
+  } as const;
+  const [first] = applyExperiments(run, findings, experiments);
+  expect(first?.story.because).toBe(findings[0]?.story.because);
+  expect(first?.story.quotes).toContain("In a healthy cluster, the same run has no verdict.");
+});

@@ -98,7 +98,8 @@ function applyFaultlessTrial(run: Run, finding: Finding, experiments: Experiment
       // keep the explanation.
       return addQuotes(finding, [phrase("races-without-faults")]);
     case "undecided":
-      return clearFaults(run, finding, phrase("undecided-without-faults"));
+      // A rerun without a verdict does not clear the faults, so keep the explanation.
+      return addQuotes(finding, [phrase("undecided-without-faults")]);
     case "failed":
       if (reproduced.includes(finding.kind)) return clearFaults(run, finding, phrase("fails-without-faults"));
       return addQuotes(finding, [phrase("fails-otherwise-without-faults")]);

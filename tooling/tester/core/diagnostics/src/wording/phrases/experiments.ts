@@ -46,6 +46,6 @@ export const EXPERIMENT_WORDING = {
   "fails-without-faults": "The run also fails in a healthy cluster.",
   "fails-otherwise-without-faults": "In a healthy cluster, the same run fails in another way.",
   "races-without-faults": "In a healthy cluster, the same run fails only because of a data race.",
-  "undecided-without-faults": "The run does not pass in a healthy cluster either.",
+  "undecided-without-faults": "In a healthy cluster, the same run has no verdict.",
   "passes-without-preemption": "The same run passes without preemption (--preempt 0).",
 } as const;
