@@ -75,6 +75,10 @@ test("a message is not shown only because it was the last to arrive", () => {
 test.each<[exit: Exit, headline: string]>([
   [{ code: 0 }, "n0 exited with status 0, and logged nothing."],
   [{ code: 3, stderr: ["the disk is full"] }, 'n0 exited with status 3: "the disk is full".'],
+  [
+    { code: 139 },
+    "n0 exited with status 139 (a shell's status for a segmentation fault), and logged nothing.",
+  ],
   [{ code: null, signal: "SIGSEGV" }, "n0 was terminated by SIGSEGV."],
   [{ stderr: ["panic: nil map", "", "goroutine 1 [running]:"] }, 'n0 crashed: "panic: nil map".'],
   [

@@ -2,6 +2,7 @@
 
 import type { Nanoseconds, UnquotedLine } from "@gossip-glomers/trace";
 import { joinWithAnd, pluralize } from "../english.ts";
+import { formatExitStatus } from "../exit-status.ts";
 import type { HistoryValue, Renderer } from "../params.ts";
 import { formatTime } from "../time.ts";
 
@@ -55,7 +56,7 @@ export const STORED_RUN_WORDING = {
   "advice-see-jepsen-log": (p: { text: string }): string =>
     `${p.text}; for details, see the end of jepsen.log.`,
   "maelstrom-crashed-on-exit": (p: { node: string; status: string }): string =>
-    `Maelstrom crashed before it reached a verdict, because ${p.node} exited with status ${p.status}.`,
+    `Maelstrom crashed before it reached a verdict, because ${p.node} exited with ${formatExitStatus(p.status)}.`,
   "maelstrom-crashed-on-init": (p: { node: string }): string =>
     `Maelstrom crashed before it reached a verdict, because ${p.node} did not reply to init within 10 s.`,
   "maelstrom-could-not-start": (p: { program: string }): string =>

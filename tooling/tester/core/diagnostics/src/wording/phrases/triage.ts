@@ -5,6 +5,7 @@
 
 import type { Nanoseconds, SourceLocation } from "@gossip-glomers/trace";
 import { endSentence, joinWithAnd, listNodes, pluralize, withArticle } from "../english.ts";
+import { formatExitStatus } from "../exit-status.ts";
 import type { BodyValue } from "../params.ts";
 import { formatRoughDuration, formatTime } from "../time.ts";
 import { formatBodyValue } from "../values.ts";
@@ -91,7 +92,7 @@ export const TRIAGE_WORDING = {
   "raised-in-handler": (p: { source: SourceLocation }): string =>
     `The handler is at ${shortenPath(p.source.file)}:${p.source.line}.`,
   "exited-silently": (p: { node: string; status: number }): string =>
-    `${p.node} exited with status ${p.status}, and logged nothing.`,
+    `${p.node} exited with ${formatExitStatus(p.status)}, and logged nothing.`,
   "exited-before-any-message": (p: { node: string }): string => `${p.node} had not received any message yet.`,
   "open-request-unanswered": (p: { name: string; client: string }): string =>
     `${p.client}'s pending ${p.name} request got no reply.`,
@@ -169,7 +170,7 @@ export const TRIAGE_WORDING = {
   "killed-by-signal": (p: { node: string; signal: string }): string =>
     `${p.node} was terminated by ${p.signal}.`,
   "exited-with-message": (p: { node: string; status: number; text: string }): string =>
-    `${p.node} exited with status ${p.status}: ${p.text}.`,
+    `${p.node} exited with ${formatExitStatus(p.status)}: ${p.text}.`,
   /** In this and the following phrases, `type` is "" if the message has no type. */
   "exited-without-handler": ({ node, type }: { node: string; type: string }): string =>
     `${node} exited: it has no handler for ${type === "" ? nameMessage(type) : `"${type}"`}.`,
