@@ -1,7 +1,8 @@
-/** Every screen gives a run the same outcome and headline. */
+/** Every screen gives a run the same outcome, headline and figures. */
 import { copyFileSync, cpSync, existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import type { Server } from "node:http";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import {
   createTempDirectory,
@@ -13,6 +14,7 @@ import {
 import {
   type CommandResult,
   createStoreServer,
+  PARTS,
   type RunSummary,
   readStoredSummary,
 } from "@gossip-glomers/cli/testing/internals";
@@ -21,6 +23,7 @@ import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/bro
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { type Figures, formatMeasures, readPageFigures, readTerminalFigures } from "./figures.ts";
 import { findPackage } from "./find-package.ts";
 import { readPage } from "./playground/read-page.ts";
 
@@ -158,6 +161,88 @@ it.each(["out-of-memory", "killed-in-analysis", "no-gnuplot", "checker-throws"])
     expect(getSummary(`runs/crashed/${name}`).maelstrom?.note).toContain("Maelstrom reached no verdict");
   },
 );
+
+describe("the figures of a run", () => {
+  let page: Page | undefined;
+  beforeAll(async () => {
+    if (!hasBrowser) return undefined;
+    const context = await createBrowserContext({ offline: true });
+    page = await context.newPage();
+    return () => context.close();
+  });
+
+  /**
+   * Runs a command, and compares its `--json` with the stored run's report, `--json` and page.
+   *
+   * @returns the report of `check`, and its figures
+   */
+  async function expectSameFigures(args: readonly string[], verdict: string): Promise<[string, Figures]> {
+    const [command = "", ...rest] = args;
+    const live: CommandResult = JSON.parse(
+      (await glomers(temp.path, command, "--json", "--seed", "1", ...rest)).out,
+    );
+    const [{ store, measures = {} } = { store: null }] = live.tests;
+    expect(live.verdict).toBe(verdict);
+
+    const checked = JSON.parse((await runLine(temp.path, `check --json ${store}`)).out);
+    expect(measures).toMatchObject(checked.measures);
+    const report = (await runLine(temp.path, `check ${store}`)).out;
+    const figures = readTerminalFigures(report);
+    expect(figures).toMatchObject(formatMeasures(checked.measures, checked.workload["lost-count"] > 0));
+    expect(Object.keys(figures)).toEqual(expect.arrayContaining(["operations", "reply p50", "msgs/op"]));
+
+    if (page !== undefined) {
+      await page.goto(pathToFileURL(join(temp.path, `${store}/page.html`)).href);
+      await page.evaluate(waitForTrace);
+      expect(await readPageFigures(page)).toEqual(figures);
+    }
+    return [report, figures];
+  }
+
+  // Several parts share their options. The limits, in which they differ, are tested below.
+  const partsByArgs = Map.groupBy(
+    PARTS.filter(({ limit }) => limit !== null),
+    ({ args }) => args,
+  );
+  const shortRuns = [...partsByArgs].map(([args, parts]) => ({
+    parts: parts.map(({ id }) => id).join(" and "),
+    options: `${args} --time-limit 2 --rate 20`.split(" "),
+  }));
+
+  describe.each(shortRuns)("with the cluster and faults of $parts", ({ options }) => {
+    const workload = options[options.indexOf("-w") + 1] ?? "";
+    const toArgs = (node: string) => ["test", ...options, "--module", fixture(node), "--", workload];
+
+    it("are the same on every screen if it passes", async () => {
+      const [, figures] = await expectSameFigures(toArgs("minimal-solutions.mjs"), "passed");
+      const { out } = await glomers(
+        temp.path,
+        ...toArgs("minimal-solutions.mjs").toSpliced(1, 0, "--seed", "1"),
+      );
+      expect(readTerminalFigures(out)).toEqual(figures);
+    });
+
+    it("are the same on every screen if it fails", async () => {
+      await expectSameFigures(toArgs("constant-replies.mjs"), "failed");
+    });
+  });
+
+  it.each([
+    { id: "3d", verdict: "failed", missed: ["limit 400 ms, missed", "limit 600 ms, missed"] },
+    { id: "3e", verdict: "passed", missed: [] },
+  ])(
+    "have the limits of $id, and not those of the other part with its options",
+    async ({ id, verdict, missed }) => {
+      const module = join(findPackage("broadcast"), "src/parts/3e.ts");
+      const [report] = await expectSameFigures(["challenges", id, "--module", module], verdict);
+      expect(new Set(report.match(/\b3[de](?=:| failed)/g))).toEqual(new Set([id]));
+      if (page === undefined) return;
+      const headings = await page.locator(".figures h2").allTextContents();
+      expect(headings).toEqual([`Limits of challenge ${id}`, "Metrics"]);
+      expect(await page.locator(".limit", { hasText: "missed" }).allTextContents()).toEqual(missed);
+    },
+  );
+});
 
 /** Runs in the playground. Selects an opened run, and waits until its verdict has replaced the previous one. */
 async function selectRun(path: string): Promise<void> {

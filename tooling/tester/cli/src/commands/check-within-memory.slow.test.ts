@@ -41,7 +41,7 @@ describe("before it is parsed", () => {
     write(file, operation.repeat(1001));
     const path = join(directory.path, name);
     expect(await admitHistory(path, createLimits(330_000, 8e9))).toMatchObject({
-      reason: expect.stringMatching(/over 1\s000 operations, too many for Node's heap.*--max-old-space-size/),
+      reason: expect.stringMatching(/over 1000 operations, too many for Node's heap.*--max-old-space-size/),
     });
     expect(await admitHistory(path, createLimits(340_000, 8e9))).toMatchObject({ kind: "uncertain" });
     expect(await admitHistory(path, createLimits(4e9, 8e9))).toMatchObject({ kind: "fits" });

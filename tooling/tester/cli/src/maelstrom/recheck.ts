@@ -71,5 +71,5 @@ export function renderRecheck(
   }
   const { run } = rechecked;
   const debugCommand = debugCommandFor(name, toJudgedRun(run));
-  return renderCheck({ name, run }, { ...options, debugCommand });
+  return renderCheck({ name, run }, { ...options, debugCommand, lacksPage: true });
 }

@@ -100,7 +100,7 @@ export class ProgramRunner {
     const { judged } = outcome;
     return {
       kind: "finished",
-      data: buildPageData(judged),
+      data: buildPageData({ ...judged, partId: request.challengeId }),
       trace: printTrace(judged),
       stepLines: {},
       // Skip limits that are relative to a reference node, because only the page has that node's code.

@@ -460,3 +460,25 @@ test.each([
   const run = join(directory, "store/echo/2");
   expect(renderRunPage(run, readJudgedRun(run, disk))).not.toContain("<img src=x>");
 });
+
+test("a silent node is the reason of a run that is invalid because nothing succeeded", async () => {
+  const directory = createProject({});
+  copyFolder(join(MAELSTROM_RUNS, "echo/012"), join(directory, "store/echo/2"));
+  edit(directory, "history.edn", (text) => text.replaceAll(":type :ok", ":type :info"));
+  const { summary, findings } = JSON.parse((await check(directory, "store/echo/2", true)).out);
+  expect(findings[0]).toMatchObject({ kind: "silent-node", severity: "error" });
+  expect(summary).toMatchObject({ outcome: "invalid", headline: findings[0].story.headline });
+});
+
+test("check suggests --page for further cases only while the run has no page", async () => {
+  const directory = createProject({});
+  copyFolder(join(MAELSTROM_RUNS, "txn-rw-register/001"), join(directory, "run"));
+  expect((await check(directory, "run")).out).toContain("--page");
+  const output = createRecordedOutput();
+  await checkCommand(
+    { paths: ["run"], settings: NO_OVERRIDES, page: true, json: false },
+    { output, directory },
+  );
+  expect(output.printed.join("\n")).not.toContain("--page");
+  expect((await check(directory, "run")).out).not.toContain("--page");
+});

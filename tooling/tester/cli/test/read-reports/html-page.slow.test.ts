@@ -24,7 +24,7 @@ import {
   toJudgedRun,
 } from "@gossip-glomers/engine/stored";
 import { unreplicatedNodes } from "@gossip-glomers/engine/testing";
-import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
+import { broadcast, echo, type Node, RpcError } from "@gossip-glomers/protocol";
 import { buildPageData } from "@gossip-glomers/report";
 import { readTitle, renderPage } from "@gossip-glomers/report/html";
 import { describeExecution } from "@gossip-glomers/report/terminal";
@@ -291,7 +291,7 @@ describe.runIf(hasBrowser)("the page", () => {
     await page.getByRole("slider").press("ArrowRight");
     expect(await readHeadline()).not.toBe(first);
 
-    const visibleCounts = page.getByText(/messages? between nodes/);
+    const visibleCounts = page.getByText(/messages? between servers/);
     const [all = ""] = (await visibleCounts.textContent())?.split(";") ?? [];
     await page.locator(".story .time").first().click();
     await visibleCounts.filter({ hasNotText: all }).waitFor();
@@ -604,7 +604,7 @@ describe.runIf(hasBrowser)("the page", () => {
     await openStoredRun(run);
     expect(await page.locator("#logs td.line").first().textContent()).toBe("INFO line 0");
     await page.getByLabel("Filter log lines").fill("node:n0");
-    await expect.poll(() => page.locator("#logs [role=status]").textContent()).toMatch(/^1\s000 of 1\s001 /);
+    await expect.poll(() => page.locator("#logs [role=status]").textContent()).toMatch(/^1000 of 1001 /);
   });
 
   it("says whether logs are empty, shortened or not stored", { tags: "nightly" }, async () => {
@@ -629,6 +629,76 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await page.locator("#shrunk button.time").count()).toBe(0);
     await page.locator("button.time").first().click();
     await page.waitForURL(/window=/);
+  });
+
+  it("gives the keys and the table of messages to the run whose diagram was used last", async () => {
+    const shrunk = await runServer(sendOnceBroadcast, `-w broadcast --node-count 3 ${PARTITIONS}`);
+    const judged = await runServer(sendOnceBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`);
+    await open(savePage(renderPage(buildPageData(judged, { shrunk }), gzipSync(printTrace(judged)))));
+    const countSteppers = (scope: string) =>
+      page
+        .locator(scope)
+        .getByText(/^1 of \d+$/)
+        .count();
+    const readMessage = () => page.locator("#messages .details pre").textContent();
+    // Message 7 of a cluster of three belongs to the topology's setup, but in one of five to `init`.
+    await page.getByLabel("Filter messages").fill("message 7");
+    await expect.poll(readMessage).toContain("topology");
+    await page.locator("h1").focus();
+    await page.keyboard.press("n");
+    expect([await countSteppers("#shrunk"), await countSteppers("main")]).toEqual([1, 1]);
+    await page.keyboard.press("Escape");
+
+    await page.locator("#shrunk ~ .case .story li").last().click();
+    await expect.poll(readMessage).toContain("init");
+    await page.keyboard.press("n");
+    expect([await countSteppers("#shrunk"), await countSteppers("main")]).toEqual([0, 1]);
+    await page.getByRole("button", { name: "In the shrunk run" }).click();
+    await expect.poll(readMessage).toContain("topology");
+  });
+
+  it("gives each node's case a headline, opens it on its own step, and counts the cases once", async () => {
+    const server = (node: Node): void => {
+      let requestCount = 0;
+      node.serve(echo, {
+        echo: (request) => (++requestCount % 5 === 0 ? new Promise(() => {}) : { echo: request.echo }),
+      });
+    };
+    await open(await runAndWritePage(server, "-w echo --node-count 3 --time-limit 14 --rate 10"));
+    await page.getByRole("button", { name: /never replied/ }).click();
+    const readSelected = async (): Promise<number> => {
+      const rows = await page.locator(".story li").all();
+      const counts = await Promise.all(rows.map((row) => row.locator('[aria-pressed="true"]').count()));
+      return counts.indexOf(1);
+    };
+    const count = Number((await page.getByText(/^Case 1 of/).textContent())?.split(" ").at(-1));
+    expect(await page.locator(".finding p").first().textContent()).toContain(` ${count - 1} more findings`);
+
+    const keyStep = await readSelected();
+    const headlines = [await readHeadline()];
+    const next = page.getByRole("button", { name: "Next case" });
+    while ((await next.count()) > 0) {
+      await page
+        .locator(".story li")
+        .nth(keyStep === 0 ? -1 : 0)
+        .click();
+      await expect.poll(readSelected).not.toBe(keyStep);
+      await next.click();
+      await page.getByText(`Case ${headlines.length + 1} of`).waitFor();
+      await expect.poll(readSelected).toBe(keyStep);
+      headlines.push(await readHeadline());
+    }
+    expect(new Set(headlines.map((headline) => headline?.slice(0, 2)))).toEqual(new Set(["n0", "n1", "n2"]));
+  });
+
+  it("counts the requests of the final phase apart from the run's operations", async () => {
+    const args = "-w unique-ids --node-count 1 --time-limit 1 --rate 0.5";
+    await open(await runAndWritePage(unreplicatedNodes["unique-ids"], args));
+    expect(await readHeadline()).toBe("Every ID was unique.");
+    expect(await page.locator(".because").textContent()).toBe("All 2 operations succeeded.");
+    expect(await page.getByText("In view").textContent()).toContain(
+      "2 operations, and 1 request of the final phase",
+    );
   });
 
   it("shows the whole of a run whose rejected line Maelstrom did not quote", {

@@ -127,6 +127,7 @@ export const FIXTURE_CASES: readonly FixtureCase[] = [
   ...listCases("durable-lin-kv.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "correct o-sync no-sync no-directory-sync trust-clock trust-log", restart),
+  ["constant-replies.mjs", inSequence("echo"), exitCode.invalid],
   ["newest-snapshot.mjs", inSequence("txn-rw-register")],
   ["goes-silent.mjs", inSequence("broadcast"), exitCode.invalid],
   ["exits-midway.mjs no-handler", inSequence("broadcast"), exitCode.crashed],

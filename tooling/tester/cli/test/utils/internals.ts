@@ -1,5 +1,6 @@
 /** The parts of the CLI that the tests of other packages call directly. */
 
+export { PARTS } from "@gossip-glomers/challenges";
 export { resolveSubject } from "@gossip-glomers/programs/resolve-subject";
 export type { ResolvedSubject } from "@gossip-glomers/programs/resolved-subject";
 export { getTemplate, type TemplateName } from "@gossip-glomers/programs/templates";

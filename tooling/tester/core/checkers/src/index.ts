@@ -94,7 +94,7 @@ export {
   hasUnusableReply,
   isUnansweredType,
 } from "./node-faults/unanswered-types.ts";
-export { latencies, okLatenciesMs, quantiles } from "./perf/perf.ts";
+export { okLatenciesMs, quantiles } from "./perf/perf.ts";
 export { isEmptyDequeue } from "./queue/calls.ts";
 export {
   checkDelivery,

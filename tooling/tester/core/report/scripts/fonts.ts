@@ -9,7 +9,7 @@ import subsetFont from "subset-font";
 
 /** The subset covers our own texts. Other characters in a node's output fall back to the reader's fonts. */
 const PRINTABLE_ASCII = [...Array(95).keys()].map((code) => String.fromCharCode(32 + code)).join("");
-const OTHER_CHARACTERS = "\u00a0\u2009·×µ–—‘’“”…→←−≤≥äöüßéèáà";
+const OTHER_CHARACTERS = "\u00a0·×µ–—‘’“”…→←−≤≥äöüßéèáà";
 
 /**
  * The IDs of the copyright and licence entries in the font's name table. The licence requires us to keep

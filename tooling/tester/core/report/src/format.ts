@@ -4,10 +4,6 @@ import { type Nanoseconds, NS_PER_SECOND, type SourceLocation } from "@gossip-gl
 
 export { capitalize, joinWithAnd, pluralize, truncate } from "@gossip-glomers/diagnostics";
 
-export const MS_PER_SECOND = 1e3;
-
-const THIN_SPACE = "\u2009";
-
 /** Enough for a read of a few thousand values. A browser takes seconds to lay out megabytes. */
 const MAX_VALUE_CHARS = 20_000;
 
@@ -26,15 +22,9 @@ export function formatSignificant(value: number, digits: number): string {
   return String(Number(value.toPrecision(digits)));
 }
 
-/** `1 031`, with a thin space between the groups. */
-export function groupDigits(value: number): string {
-  return String(value).replaceAll(/\B(?=(\d{3})+$)/g, THIN_SPACE);
-}
-
-/** Formats a latency in milliseconds, or in seconds from one second up: `0.21 ms`, `303 ms`, `1.2 s`. */
-export function formatMs(ms: number): string {
-  if (ms >= MS_PER_SECOND) return `${formatSignificant(ms / MS_PER_SECOND, 2)} s`;
-  return `${ms >= 10 ? Math.round(ms) : formatSignificant(ms, 2)} ms`;
+/** Formats how long a client waited for a reply: `1.31 ms`. */
+export function formatLatency(ms: number): string {
+  return `${formatSignificant(ms, 3)} ms`;
 }
 
 /** `10.0 s` */

@@ -7,9 +7,10 @@ export { describeMisuse } from "./code/interference.ts";
 export { isThrowStatement } from "./code/marks.ts";
 export { annotateExecutions, planRecording } from "./code/recording.ts";
 export { findMarkedMisuse, listShownExecutions } from "./code/select-lines.ts";
-export { groupDigits, pluralize } from "./format.ts";
+export { pluralize } from "./format.ts";
 export type { PageData } from "./page-data.ts";
 export { buildPageData } from "./summary/build-page-data.ts";
+export { summarizeFigures } from "./summary/run-figures.ts";
 export {
   decideOutcome,
   findReason,

@@ -22,7 +22,9 @@ export type PageData = {
   readonly findings: readonly Finding[];
   readonly partitions: readonly Partition[];
   readonly kills: readonly Kill[];
-  readonly metrics: Metrics;
+  readonly figureTables: readonly FigureTable[];
+  /** The completions that the final phase added, and the figures omit, by their index in the history. */
+  readonly uncountedOperations: readonly number[];
   /** The nodes' stderr, for runs whose trace does not contain it. Null if it was not stored at all. */
   readonly logs: readonly NodeLog[] | null;
   /** The command that replays the run, or null if it is unknown. */
@@ -71,16 +73,22 @@ export type Kill = {
   readonly at: Nanoseconds;
 };
 
-export type Metrics = {
-  /** The challenge whose limits are shown, such as `3d`. */
-  readonly challenge: string | null;
-  readonly rows: readonly Metric[];
+export type FigureTable = {
+  readonly heading: string;
+  readonly rows: readonly FigureRow[];
 };
 
-export type Metric = {
+export type FigureRow = {
   readonly label: string;
   /** The formatted value, such as "303 ms". */
   readonly text: string;
-  /** The challenge's limit, and the value as a fraction of it. */
-  readonly limit?: { readonly text: string; readonly fraction: number };
+  readonly limit?: Limit;
+};
+
+/** A part's limit on a figure. */
+export type Limit = {
+  readonly text: string;
+  /** The figure as a fraction of the limit. */
+  readonly fraction: number;
+  readonly isMet: boolean;
 };

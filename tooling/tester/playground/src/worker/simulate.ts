@@ -181,7 +181,7 @@ async function explainRun(
   events: readonly TraceEvent[],
   { lines, errors }: Trackers,
 ): Promise<FinishedRun> {
-  const data = buildPageData(result);
+  const data = buildPageData({ ...result, partId: request.challengeId });
   const isValid = data.valid === true;
   const wording = chooseWording(request);
   const findings = data.findings.map((finding) => renderFinding(limitCases(finding), wording));

@@ -6,7 +6,6 @@
  */
 import { constants } from "node:buffer";
 import { statSync } from "node:fs";
-import { groupDigits } from "@gossip-glomers/report";
 import { findHistoryFile, isAbortedRun, isFile, traceFile } from "@gossip-glomers/trace/store";
 import { formatBytes, measureDirectory } from "../store/size.ts";
 import {
@@ -70,7 +69,7 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
   };
   const { bytes, operations, chunks } = await measureHistory(file, max);
   if (operations > max.operations) {
-    return refuse(`it has over ${groupDigits(max.operations)} operations, too many for`, countLimit);
+    return refuse(`it has over ${max.operations} operations, too many for`, countLimit);
   }
   if (bytes > readableBytes) {
     const reason = `Node cannot read more than ${formatBytes(readableBytes)} of its text. Check a shorter history.`;

@@ -2,10 +2,10 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { collectRunMetrics, type Metrics } from "@gossip-glomers/challenges";
+import type { Metrics } from "@gossip-glomers/challenges";
 import { getStatus } from "@gossip-glomers/engine";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
-import { summarizeRun } from "@gossip-glomers/report";
+import { summarizeFigures, summarizeRun } from "@gossip-glomers/report";
 import {
   describeMessage,
   listRunFindings,
@@ -56,6 +56,6 @@ export function describeTest(
   shrunk: ShrunkRun | null = null,
 ): TestResult {
   const { outcome } = run;
-  const metrics: Metrics = outcome.kind === "judged" ? collectRunMetrics(outcome.judged) : new Map();
+  const metrics: Metrics = outcome.kind === "judged" ? summarizeFigures(outcome.judged).measures : new Map();
   return toTestResult(name, describeRun(run, folder, directory, shrunk), metrics);
 }

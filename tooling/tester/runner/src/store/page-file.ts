@@ -3,8 +3,14 @@ import { existsSync, lstatSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { PAGE_HEAD_BYTES, type RunSummary, readSummary } from "@gossip-glomers/report";
 import { ifAccessible, readHead } from "@gossip-glomers/trace/file-system";
+import { isFile } from "@gossip-glomers/trace/store";
 
 export const PAGE_FILE = "page.html";
+
+/** @param runPath - the run's folder, or a history file, whose page is next to it */
+export function getPagePath(runPath: string): string {
+  return isFile(runPath) ? `${runPath}.html` : join(runPath, PAGE_FILE);
+}
 
 /** Whether Maelstrom wrote more to the run's log after we saved the HTML report. */
 export function isPageOutdated(directory: string): boolean {

@@ -7,6 +7,7 @@ import type { JudgedRun } from "@gossip-glomers/engine";
 import {
   hasFormerDefaults,
   printTrace,
+  readPartId,
   readShrunkRun,
   readStoredPart,
   SHRUNK_FOLDER,
@@ -14,13 +15,13 @@ import {
 import { buildPageData } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
 import { writeAtomically } from "@gossip-glomers/trace/file-system";
-import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/trace/store";
+import { disk, readGzippedTrace, traceFile } from "@gossip-glomers/trace/store";
 import { startWithThisCopy } from "../cli-name.ts";
 import { debugCommandFor } from "./blame.ts";
 import { toBrowserUrl } from "./browser-url.ts";
 import { readCaveatFile } from "./caveat-file.ts";
 import { readRecordedCode } from "./code-file.ts";
-import { PAGE_FILE } from "./page-file.ts";
+import { getPagePath } from "./page-file.ts";
 
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
 const MAX_TRACE_BYTES = 150_000_000;
@@ -30,7 +31,11 @@ export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const caveat = readCaveatFile(runPath);
   const shrunk = readShrunkRun(runPath, disk);
   const shrunkFolder = join(runPath, SHRUNK_FOLDER);
-  const withPart = { ...withCurrentCommand(runPath, judged), part: readStoredPart(runPath, disk) };
+  const withPart = {
+    ...withCurrentCommand(runPath, judged),
+    part: readStoredPart(runPath, disk),
+    partId: readPartId(runPath, disk),
+  };
   const data = buildPageData(withPart, {
     debugCommand: debugCommandFor(runPath, judged),
     code: readRecordedCode(runPath),
@@ -47,7 +52,7 @@ export function renderRunPage(runPath: string, judged: JudgedRun): string {
  * @returns the page's URL, or null if it could not be written
  */
 export function writePage(runPath: string, judged: JudgedRun): string | null {
-  const path = isFile(runPath) ? `${runPath}.html` : join(runPath, PAGE_FILE);
+  const path = getPagePath(runPath);
   try {
     writeAtomically(path, renderRunPage(runPath, judged));
     return toBrowserUrl(path);

@@ -215,12 +215,14 @@ async function describeValidRuns(
   { unconfirmed }: Verdict,
   official: ExecutedRun,
   others: readonly ExecutedRun[],
-  { storesPassingRuns, presentation }: PartTask,
+  { part, storesPassingRuns, presentation }: PartTask,
   directory: string,
   signal: AbortSignal,
 ): Promise<Report> {
   const { run } = await explainFailure(official.run, { signal, isVerdictFinal: true });
   const folder = storesPassingRuns ? official.save(run) : null;
+  if (folder !== null)
+    writePartFile(folder, { challenge: part.id, run: official.planned.name, outcome: "passed" });
   const pageUrl =
     folder !== null && run.outcome.kind === "judged" ? writePage(folder, run.outcome.judged) : null;
   const result = describeRun(run, folder, directory);

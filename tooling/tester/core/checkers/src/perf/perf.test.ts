@@ -2,19 +2,15 @@ import { runOfHistory } from "@gossip-glomers/trace";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sequentialHistory } from "../../test/script.ts";
-import { latencies, okLatenciesMs, quantiles } from "./perf.ts";
+import { okLatenciesMs, quantiles } from "./perf.ts";
 
-test("latencies are those of completed operations, in the order of their invocations", () => {
+test("latencies are those of successful operations", () => {
   const run = runOfHistory(
     sequentialHistory([
       ["write", 1, "ok", 1],
       ["read", null, "info", null],
     ]),
   );
-  expect(latencies(run)).toStrictEqual([
-    { type: "ok", latency: 5 },
-    { type: "info", latency: 5 },
-  ]);
   expect(okLatenciesMs(run)).toStrictEqual([5e-6]);
 });
 

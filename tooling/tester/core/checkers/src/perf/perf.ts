@@ -1,12 +1,6 @@
 /** The latencies of operations, which Maelstrom plots (MAELSTROM.md 17.2). */
-import { followCalls, type Nanoseconds, type Operation, pairCalls, type Run } from "@gossip-glomers/trace";
+import { followCalls, type Run } from "@gossip-glomers/trace";
 import type { Verdict } from "../verdict.ts";
-
-/** One completed client operation. */
-export interface Latency {
-  readonly type: Operation["type"];
-  readonly latency: Nanoseconds;
-}
 
 /**
  * Always returns a valid verdict. Maelstrom's `perf` checker only reports whether it could draw its plots.
@@ -19,19 +13,7 @@ export function checkPerf(): Verdict<null> {
   };
 }
 
-/** Returns the latency of each completed operation, in the order of the invocations. */
-export function latencies(run: Run): readonly Latency[] {
-  const result: Latency[] = [];
-  for (const { invocation, completion } of pairCalls(run.history)) {
-    if (completion === null) continue;
-    result.push({ type: completion.type, latency: completion.time - invocation.time });
-  }
-  return result;
-}
-
-/**
- * Returns the milliseconds that each successful operation took. Unlike `latencies`, it allocates no objects.
- */
+/** Returns the milliseconds that each successful operation took, except for final ones. */
 export function okLatenciesMs(run: Run): readonly number[] {
   const result: number[] = [];
   followCalls(

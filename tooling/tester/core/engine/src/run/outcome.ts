@@ -125,6 +125,8 @@ export interface JudgedRun
   readonly isAborted?: boolean;
   /** Set if the run is still in progress. */
   readonly progress?: RunProgress;
+  /** The id of the challenge part for which the run was made, such as `3d`, if that is known. */
+  readonly partId?: string | null;
   /** The challenge part that did not pass because of this run. */
   readonly part?: StoredPart | null;
   /** Set if these results replace the stored ones, for example because the run was checked with other options. */

@@ -22,6 +22,6 @@ export {
 export { CODE_FILE, parseRunCode } from "./stored-code.ts";
 export { toExperimentsFile } from "./stored-experiments.ts";
 export { toFindingsFile } from "./stored-findings.ts";
-export { PART_FILE, readStoredPart, type StoredPart } from "./stored-part.ts";
+export { PART_FILE, type PassedPart, readPartId, readStoredPart, type StoredPart } from "./stored-part.ts";
 export { describeCrash } from "./unfinished.ts";
 export { UnknownWorkloadError, WRONG_WORKLOAD_ADVICE } from "./workload-errors.ts";

@@ -63,6 +63,9 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     interrupted: typeof stored?.interrupted === "string" ? stored.interrupted : null,
     part,
     ...(assumed.length > 0 && { assumed }),
+    get partId() {
+      return checked.partId;
+    },
     ...(maelstrom !== undefined && { maelstrom }),
     ...(checked.comparison !== null && !checked.repeatsStoredResults && { isRejudged: true }),
     get again() {

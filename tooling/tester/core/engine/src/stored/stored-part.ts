@@ -1,5 +1,5 @@
 /**
- * Records why a challenge part did not pass, alongside the run that decided it. The trace is not enough: it
+ * Records the challenge part that a run decided, and why the part did not pass. The trace is not enough: it
  * does not name the challenge, and a valid run may still violate a requirement or miss a limit.
  */
 import type { Finding } from "@gossip-glomers/diagnostics";
@@ -24,7 +24,22 @@ export interface StoredPart {
   readonly finding: Finding | null;
 }
 
-/** Returns null if the file is missing or malformed, because the report works without it. */
+/** Releases up to 0.8.0 recorded nothing for a pass. */
+export interface PassedPart extends Pick<StoredPart, "challenge" | "run"> {
+  readonly outcome: "passed";
+}
+
+/** Returns the id of the part that the run decided, whatever the outcome. Null if the run records none. */
+export function readPartId(directory: string, files: Files): string | null {
+  const content = readJson(joinPath(directory, PART_FILE), files);
+  return namesPart(content) ? content.challenge : null;
+}
+
+function namesPart(value: unknown): value is Pick<StoredPart, "challenge"> {
+  return objectWith({ challenge: isText })(value);
+}
+
+/** Returns null if the part passed, or the file is missing or malformed, because the report works without it. */
 export function readStoredPart(directory: string, files: Files): StoredPart | null {
   const content = readJson(joinPath(directory, PART_FILE), files);
   if (!isStoredPart(content)) return null;

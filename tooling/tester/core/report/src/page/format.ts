@@ -11,7 +11,7 @@ import {
   type Run,
 } from "@gossip-glomers/trace";
 import { tickStep, ticks } from "d3-array";
-import { groupDigits, shortenValue, truncate } from "../format.ts";
+import { shortenValue, truncate } from "../format.ts";
 import { clamp } from "./geometry.ts";
 import type { Span } from "./timeline/span.ts";
 
@@ -34,10 +34,6 @@ export function computeTimeTicks({ from, to }: Span, count: number): readonly Ti
   const step = tickStep(from / NS_PER_SECOND, to / NS_PER_SECOND, Math.max(count, 2));
   const decimals = clamp(Math.ceil(-Math.log10(step) - EPSILON), 0, MAX_TICK_DECIMALS);
   return seconds.map((time) => ({ at: time * NS_PER_SECOND, label: time.toFixed(decimals) }));
-}
-
-export function formatCount(count: number, noun: string): string {
-  return `${groupDigits(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** Formats a message body with one line per top-level field. */

@@ -1,7 +1,7 @@
 /**
  * The report page. The verdict and its explanation come first, and the whole run follows below.
  *
- * The reader's selection and the selected step are the only state. Everything else, such as the followed
+ * The reader's selection, the selected steps and the active run are the only state. Everything else, such as the followed
  * value and the visible part of the timeline, is derived from them. The first screen shows one of these:
  *
  *     verdict     selected finding   headline                  below it
@@ -26,12 +26,13 @@ import {
 } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/trace";
 import type { ComponentChildren, JSX } from "preact";
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { listStepMessages } from "../code/failure.ts";
 import type { PageData } from "../page-data.ts";
 import type { Headline } from "../summary/run-summary.ts";
 import type { LoadedTrace } from "./embedded-trace.ts";
 import { ErrorBoundary } from "./error-boundary.tsx";
+import type { RunName } from "./events/messages-of-both-runs.tsx";
 import { CaseView } from "./finding/case-view.tsx";
 import { type Case, describeOmissions, listCases, selectCase } from "./finding/cases.ts";
 import { ShrunkCase } from "./finding/shrunk-case.tsx";
@@ -82,6 +83,13 @@ export function Page(props: Props): JSX.Element {
   const [stepMessage = null] =
     selectedStep === null || shownCase === null ? [] : listStepMessages(selectedStep, run);
 
+  // Beside a shrunk run, the keys and the table of messages follow the run that the reader used last.
+  const [activeRun, setActiveRun] = useState<RunName>("shrunk");
+  const [shrunkStep, setShrunkStep] = useState<StoryStep | null>(null);
+  useEffect(() => {
+    if (selection.window !== null) setActiveRun("original");
+  }, [selection.window]);
+
   const showSpan = (window: Span): void => {
     onSelect({ window });
     document.getElementById("run")?.scrollIntoView({ behavior: "smooth" });
@@ -105,6 +113,7 @@ export function Page(props: Props): JSX.Element {
   const { headline, because } = unexplained ?? shownCase ?? missedLimit ?? data.summary;
   // A shrunk run has other values, so it cannot stand for a value that the user selected.
   const opensWithShrunkRun = shownCase?.finding === 0 && shownCase.index === 0 && selection.value === null;
+  const shrunk = opensWithShrunkRun ? data.shrunk : undefined;
   // Without a case or a propagation diagram, the timeline is part of the first screen.
   const showsExplorer = !isBrief || (showsSuccess && propagation === null);
   return (
@@ -119,9 +128,15 @@ export function Page(props: Props): JSX.Element {
         {summary.busy !== undefined && <p class="because">{summary.busy}</p>}
         {summary.maelstrom?.note && <p class="because">{summary.maelstrom.note}</p>}
         {data.caveat !== undefined && <p class="because">{data.caveat}</p>}
-        {data.shrunk !== undefined && opensWithShrunkRun ? (
+        {shrunk !== undefined && shownCase !== null ? (
           <ErrorBoundary name="The shrunk run">
-            <ShrunkCase shrunk={data.shrunk} original={shownCase} />
+            <ShrunkCase
+              shrunk={shrunk}
+              original={shownCase}
+              isActive={activeRun === "shrunk"}
+              onActivate={() => setActiveRun("shrunk")}
+              onStepSelect={setShrunkStep}
+            />
           </ErrorBoundary>
         ) : (
           <>
@@ -151,6 +166,8 @@ export function Page(props: Props): JSX.Element {
               onShowSpan={run === null ? undefined : showSpan}
               onStepHover={onStepHover}
               onStepSelect={setSelectedStep}
+              isActive={shrunk === undefined || activeRun === "original"}
+              onActivate={() => setActiveRun("original")}
             />
           </ErrorBoundary>
         )}
@@ -177,6 +194,9 @@ export function Page(props: Props): JSX.Element {
             ways={ways}
             defaultQuery={timelineQuery}
             stepMessage={stepMessage}
+            runChoice={
+              shrunk === undefined ? null : { shrunk, shrunkStep, activeRun, onActivate: setActiveRun }
+            }
             propagation={propagation}
             showsSuccess={showsSuccess}
             isBrief={isBrief}

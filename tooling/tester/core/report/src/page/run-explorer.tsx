@@ -8,8 +8,9 @@ import { ConversationSection } from "./conversation-section.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
 import { LogSection } from "./events/log-section.tsx";
 import { MessageSection } from "./events/message-section.tsx";
+import { MessagesOfBothRuns, type RunChoice } from "./events/messages-of-both-runs.tsx";
 import { followValue } from "./follow.ts";
-import { CommandSection, FindingsSection, MetricsSection } from "./sections.tsx";
+import { CommandSection, FiguresSection, FindingsSection } from "./sections.tsx";
 import type { Selection, SelectionHandler } from "./selection.ts";
 import { CutLinks } from "./timeline/cut-links.tsx";
 import { clampSpan, type Span } from "./timeline/span.ts";
@@ -45,6 +46,8 @@ interface Props {
   readonly defaultQuery: string;
   /** The message id of the selected story step. */
   readonly stepMessage: number | null;
+  /** Null unless the page shows the diagram of a shrunk run. */
+  readonly runChoice: RunChoice | null;
   readonly propagation: Propagation | null;
   readonly showsSuccess: boolean;
   /** Renders only the timeline. */
@@ -78,6 +81,7 @@ export function RunExplorer(props: Props): JSX.Element {
   };
   const hasTimeline = tracks.extent.to > 0 && !data.isUntimed;
   const onShowTime = hasTimeline ? showTime : null;
+  const messages = { run, followedId: props.stepMessage, window: selection.window, onShowTime };
   return (
     <>
       <section id="run">
@@ -89,6 +93,7 @@ export function RunExplorer(props: Props): JSX.Element {
             <Toolbar
               tracks={tracks}
               span={span}
+              uncountedOperations={data.uncountedOperations}
               hasPartitions={data.partitions.length > 0}
               followed={followed}
               query={query}
@@ -111,17 +116,18 @@ export function RunExplorer(props: Props): JSX.Element {
       </section>
       {!props.isBrief && (
         <>
-          <MetricsSection metrics={data.metrics} />
+          {data.figureTables.map((table) => (
+            <FiguresSection key={table.heading} {...table} />
+          ))}
           <ErrorBoundary name="The table of message types">
             <ConversationSection run={run} />
           </ErrorBoundary>
           <ErrorBoundary name="The messages">
-            <MessageSection
-              run={run}
-              followedId={props.stepMessage}
-              window={selection.window}
-              onShowTime={onShowTime}
-            />
+            {props.runChoice === null ? (
+              <MessageSection {...messages} />
+            ) : (
+              <MessagesOfBothRuns {...props.runChoice} original={messages} />
+            )}
           </ErrorBoundary>
           <ErrorBoundary name="The logs">
             <LogSection run={run} untimedLogs={data.logs} window={selection.window} onShowTime={onShowTime} />

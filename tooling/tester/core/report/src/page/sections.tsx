@@ -2,13 +2,13 @@
 import { type Finding, nameAnomaly } from "@gossip-glomers/diagnostics";
 import { Fragment, type JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { CommandHint, Metrics } from "../page-data.ts";
+import type { CommandHint, FigureTable, Limit } from "../page-data.ts";
 import { clamp } from "./geometry.ts";
 
-export function MetricsSection({ metrics: { challenge, rows } }: { readonly metrics: Metrics }): JSX.Element {
+export function FiguresSection({ heading, rows }: FigureTable): JSX.Element {
   return (
-    <section>
-      <h2>{challenge === null ? "Metrics" : `Limits of challenge ${challenge}`}</h2>
+    <section class="figures">
+      <h2>{heading}</h2>
       <table>
         <tbody>
           {rows.map(({ label, text, limit }) => (
@@ -18,8 +18,9 @@ export function MetricsSection({ metrics: { challenge, rows } }: { readonly metr
               <td class="limit">
                 {limit !== undefined && (
                   <>
-                    <LimitBar fraction={limit.fraction} />
+                    <LimitBar {...limit} />
                     limit {limit.text}
+                    {!limit.isMet && <span class="bad">, missed</span>}
                   </>
                 )}
               </td>
@@ -34,12 +35,12 @@ export function MetricsSection({ metrics: { challenge, rows } }: { readonly metr
 /** Bar lengths in CSS pixels. A bar that exceeds the limit is cut off just past the limit mark. */
 const BAR_LENGTH = { min: 2, atLimit: 150, max: 159 };
 
-function LimitBar({ fraction }: { readonly fraction: number }): JSX.Element {
+function LimitBar({ fraction, isMet }: Limit): JSX.Element {
   const length = clamp(fraction * BAR_LENGTH.atLimit, BAR_LENGTH.min, BAR_LENGTH.max);
   return (
     <svg width="160" height="16" aria-hidden="true">
       <path stroke="var(--hairline)" d={`M0 8H${BAR_LENGTH.atLimit}`} />
-      <path stroke={fraction < 1 ? "var(--ink)" : "var(--bad)"} stroke-width={7} d={`M0 8H${length}`} />
+      <path stroke={isMet ? "var(--ink)" : "var(--bad)"} stroke-width={7} d={`M0 8H${length}`} />
       <path stroke="var(--ink)" stroke-width={1.5} d={`M${BAR_LENGTH.atLimit} 2V14`} />
     </svg>
   );

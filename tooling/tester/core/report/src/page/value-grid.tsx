@@ -1,7 +1,7 @@
 /** A grid with a row per node and a column per value, which shows the pattern of missing values. */
 
 import type { JSX } from "preact";
-import { formatCount } from "./format.ts";
+import { pluralize } from "../format.ts";
 import { useWidth } from "./use-width.ts";
 import { type Coverage, isMissingSomewhere, type ValueCoverage } from "./value-coverage.ts";
 
@@ -67,7 +67,7 @@ export function ValueGrid({ coverage, selectedValue, onSelectValue }: Props): JS
       <h2>Values by node</h2>
       <p class="lead">
         One column per value, in the order in which clients sent them. At the end of the run, at least one
-        node lacks {values.filter(isMissingSomewhere).length} of {formatCount(values.length, "value")}. Click
+        node lacks {values.filter(isMissingSomewhere).length} of {pluralize(values.length, "value")}. Click
         one to show it at the top of the page.
       </p>
       <p class="legend">

@@ -1,6 +1,6 @@
 /** Builds the cells of the messages-by-type table, for both the terminal and the page. */
 import { type ConversationRow, listRegularities, type Regularity } from "@gossip-glomers/diagnostics";
-import { groupDigits, truncate } from "../format.ts";
+import { truncate } from "../format.ts";
 
 export const CONVERSATION_HEADINGS: readonly string[] = [
   "type",
@@ -45,10 +45,10 @@ export function listConversationCells(
   return [
     label(formatType(type, maxTypeLength)),
     label(`${from} → ${to}`),
-    label(groupDigits(sent)),
+    label(String(sent)),
     cell("always-lost", "all", lost, formatLost(row)),
-    cell("always-repeated", "all", repeated, groupDigits(repeated)),
-    cell("never-answered", "none", answered, isRequest ? groupDigits(answered) : NOT_APPLICABLE),
+    cell("always-repeated", "all", repeated, String(repeated)),
+    cell("never-answered", "none", answered, isRequest ? String(answered) : NOT_APPLICABLE),
     cell("always-refused", describeTotalRefusal(row), refused.size, isRequest ? refusals : NOT_APPLICABLE),
   ];
 }
@@ -62,8 +62,8 @@ function describeTotalRefusal(row: ConversationRow): string {
 
 /** `12`, or `12 to 14` if the run does not show what became of two messages. */
 export function formatLost({ lost, possiblyLost }: ConversationRow): string {
-  if (possiblyLost === undefined) return groupDigits(lost);
-  return `${groupDigits(lost)} to ${groupDigits(lost + possiblyLost)}`;
+  if (possiblyLost === undefined) return String(lost);
+  return `${lost} to ${lost + possiblyLost}`;
 }
 
 export function formatType(type: string, maxLength: number = MAX_TYPE_LENGTH): string {
@@ -76,7 +76,7 @@ export function formatRefusals({ refused }: ConversationRow, connective = "with"
   const byCount = [...refused].sort((a, b) => b[1] - a[1]);
   const listed = byCount
     .slice(0, MAX_LISTED_CODES)
-    .map(([code, count]) => `${groupDigits(count)} ${connective} code ${truncate(code, MAX_CODE_LENGTH)}`);
+    .map(([code, count]) => `${count} ${connective} code ${truncate(code, MAX_CODE_LENGTH)}`);
   const others = byCount.slice(MAX_LISTED_CODES).reduce((sum, [, count]) => sum + count, 0);
-  return [...listed, ...(others > 0 ? [`${groupDigits(others)} with others`] : [])].join(", ");
+  return [...listed, ...(others > 0 ? [`${others} with others`] : [])].join(", ");
 }

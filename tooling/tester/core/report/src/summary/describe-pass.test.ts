@@ -63,6 +63,6 @@ test("a workload of the user is named, and its declared errors count as correct"
   expect(describePass({ ...pass, header: { ...pass.header, workload: "lock" }, results })).toEqual({
     headline: "The history satisfies the specification of lock.",
     because:
-      "16 of 26 operations returned ok, at 1 message between nodes per operation. 10 correctly returned a declared error.",
+      "16 of 26 operations returned ok, at 1 message between servers per operation. 10 correctly returned a declared error.",
   });
 });

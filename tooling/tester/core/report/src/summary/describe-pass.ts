@@ -1,18 +1,11 @@
 /** Says what a valid run established. Every claim comes from the checker's results or from the history. */
 
-import { lookup, lookupNumber } from "@gossip-glomers/challenges";
+import { formatMetric, lookup, readReportedMetrics } from "@gossip-glomers/challenges";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import { findPartitions, isMarkedFinal, itemsOf, pairCalls, printEdn } from "@gossip-glomers/trace";
-import {
-  capitalize,
-  formatMs,
-  formatSignificant,
-  groupDigits,
-  joinWithAnd,
-  MS_PER_SECOND,
-  pluralize,
-} from "../format.ts";
-import { countDeclaredErrors, countOperations, describeOperations } from "./describe-run.ts";
+import { capitalize, formatSignificant, joinWithAnd, pluralize } from "../format.ts";
+import { describeOperations } from "./describe-run.ts";
+import { countOperations, type OperationCounts } from "./run-figures.ts";
 
 type Pass = Pick<JudgedRun, "header" | "run" | "results">;
 
@@ -22,27 +15,27 @@ export function describePass(pass: Pass): { readonly headline: string; readonly 
   const partitions = partitionCount === 1 ? "a partition" : `${partitionCount} partitions`;
   const despite = partitionCount === 0 ? "" : `, despite ${partitions}`;
 
-  const operations = capitalize(describeOperations(results, run.history));
-  const facts = [`${operations}${describeMessageCost(pass)}.`];
-  const declaredCount = countDeclaredErrors(results);
-  if (declaredCount > 0) facts.push(`${declaredCount} correctly returned a declared error.`);
-  const { info } = countOperations(results);
+  const operations = countOperations(results, run.history);
+  const { declaredErrors, info } = operations;
+  const metrics = readReportedMetrics(results);
+  const cost = describeMessageCost(metrics.get("msgs/op"), header.nodes.length);
+  const facts = [`${capitalize(describeOperations(operations, true))}${cost}.`];
+  if (declaredErrors > 0) facts.push(`${declaredErrors} correctly returned a declared error.`);
   if (info > 0) facts.push(`${pluralize(info, "operation")} had an unknown outcome.`);
   const totals = new Set(
     itemsOf(lookup(results, ["workload", "final-reads"]))?.map((total) => printEdn(total)),
   );
   if (totals.size > 0) facts.push(`The final reads returned ${joinWithAnd([...totals])}.`);
-  const lag = lookupNumber(results, ["workload", "worst-realtime-lag", "lag"]);
-  if (lag !== undefined) facts.push(`The maximum poll lag was ${formatMs(lag * MS_PER_SECOND)}.`);
-  return { headline: `${describeGuarantee(pass)}${despite}.`, because: facts.join(" ") };
+  const lag = metrics.get("worst lag");
+  if (lag !== undefined) facts.push(`The maximum poll lag was ${formatMetric("worst lag", lag)}.`);
+  return { headline: `${describeGuarantee(pass, operations)}${despite}.`, because: facts.join(" ") };
 }
 
-function describeGuarantee(pass: Pass): string {
+function describeGuarantee(pass: Pass, { ok, total }: OperationCounts): string {
   const { header, results } = pass;
   // With `--maelstrom-compat`, a valid run may break its workload's guarantee.
   const byDefinition = lookup(results, ["verdicts", "definition"]) ?? true;
   if (byDefinition !== true) return "Maelstrom's checkers accept the history";
-  const { ok, total } = countOperations(results);
   switch (header.workload) {
     case "broadcast":
     case "g-set":
@@ -50,7 +43,7 @@ function describeGuarantee(pass: Pass): string {
     case "echo":
       return `Every echo ${ok === total ? "came back as it was sent" : "that came back was correct"}`;
     case "unique-ids":
-      return `All ${groupDigits(lookupNumber(results, ["workload", "acknowledged-count"]) ?? ok)} IDs are unique`;
+      return "Every ID was unique";
     case "g-counter":
     case "pn-counter":
       return "No acknowledged add was lost";
@@ -87,11 +80,10 @@ function describeFinalReads({ header, run }: Pass): string {
 }
 
 /** A clause to append to a sentence. Empty for a bare history (no messages) and a single node (no peers). */
-function describeMessageCost({ header, results }: Pass): string {
-  const messagesPerOp = lookupNumber(results, ["net", "servers", "msgs-per-op"]);
-  if (messagesPerOp === undefined || header.nodes.length === 1) return "";
-  if (messagesPerOp === 0) return ", with no messages between nodes";
+function describeMessageCost(messagesPerOp: number | undefined, nodeCount: number): string {
+  if (messagesPerOp === undefined || nodeCount === 1) return "";
+  if (messagesPerOp === 0) return ", with no messages between servers";
   // Round first, because 1.001 is printed as 1.
   const rounded = Number(formatSignificant(messagesPerOp, 3));
-  return `, at ${pluralize(rounded, "message")} between nodes per operation`;
+  return `, at ${pluralize(rounded, "message")} between servers per operation`;
 }

@@ -1,6 +1,11 @@
 import type { DatumRecord, Operation } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
-import { countDeclaredErrors, describeOperations, describeSettings } from "./describe-run.ts";
+import { describeOperations, describeSettings } from "./describe-run.ts";
+import { countOperations } from "./run-figures.ts";
+
+function describeResults(results: DatumRecord, history: readonly Operation[] = []): string {
+  return describeOperations(countOperations(results, history), results["valid?"] === true);
+}
 
 /** Results with five `ok` operations. */
 function createResults({ valid, crashes }: { valid: boolean; crashes: number }): DatumRecord {
@@ -17,9 +22,7 @@ function createResults({ valid, crashes }: { valid: boolean; crashes: number }):
 }
 
 test("does not say that the operations of an invalid run succeeded", () => {
-  expect(describeOperations(createResults({ valid: false, crashes: 0 }))).toBe(
-    "all 5 operations returned ok",
-  );
+  expect(describeResults(createResults({ valid: false, crashes: 0 }))).toBe("all 5 operations returned ok");
 });
 
 test("does not count declared errors against the operations that succeeded", () => {
@@ -28,8 +31,8 @@ test("does not count declared errors against the operations that succeeded", () 
     stats: { count: 102, "ok-count": 60, "fail-count": 40, "info-count": 2 },
     availability: { "ok-fraction": 0.9019608 },
   };
-  expect(countDeclaredErrors(results)).toBe(32);
-  expect(describeOperations(results)).toBe("60 of 102 operations returned ok");
+  expect(countOperations(results, []).declaredErrors).toBe(32);
+  expect(describeResults(results)).toBe("60 of 102 operations returned ok");
 });
 
 test("counts an unfinished operation, but not a finished one that the results omit, as in the final phase", () => {
@@ -39,15 +42,13 @@ test("counts an unfinished operation, but not a finished one that the results om
     invocation,
     { ...invocation, type: "ok" },
   ]).flat();
-  expect(describeOperations(results, history)).toBe("all 5 operations succeeded");
-  expect(describeOperations(results, [...history, invocation])).toBe("5 of 6 operations succeeded");
+  expect(describeResults(results, history)).toBe("all 5 operations succeeded");
+  expect(describeResults(results, [...history, invocation])).toBe("5 of 6 operations succeeded");
 });
 
 test("does not count the planned crashes of clients as operations", () => {
-  expect(describeOperations(createResults({ valid: true, crashes: 2 }))).toBe("all 5 operations succeeded");
-  expect(describeOperations(createResults({ valid: false, crashes: 1 }))).toBe(
-    "all 5 operations returned ok",
-  );
+  expect(describeResults(createResults({ valid: true, crashes: 2 }))).toBe("all 5 operations succeeded");
+  expect(describeResults(createResults({ valid: false, crashes: 1 }))).toBe("all 5 operations returned ok");
 });
 
 test("prints a loss rate without a rounding error", () => {

@@ -1,9 +1,10 @@
 /** Describes a run's settings and operations, each in one sentence. */
 
-import { lookupNumber } from "@gossip-glomers/challenges";
+import type { Validity } from "@gossip-glomers/checkers";
 import { isOperationLine, type JudgedRun, type TestOptions } from "@gossip-glomers/engine/data";
-import type { DatumRecord, Operation, TraceHeader } from "@gossip-glomers/trace";
+import type { TraceHeader } from "@gossip-glomers/trace";
 import { formatSignificant, pluralize } from "../format.ts";
+import type { OperationCounts } from "./run-figures.ts";
 
 /** How exactly a seed replays a run, by the run's clock. */
 export const REPLAY_NOTES = {
@@ -47,70 +48,16 @@ function readNames(option: unknown): readonly string[] {
   return Array.isArray(option) ? option.map(String) : [];
 }
 
-export interface OperationCounts {
-  readonly total: number;
-  readonly ok: number;
-  readonly fail: number;
-  readonly info: number;
-  /** The kafka workload crashes clients on purpose. Maelstrom counts these as operations; we do not. */
-  readonly clientCrashes: number;
-}
-
-export function countOperations(results: DatumRecord): OperationCounts {
-  const readCount = (...path: string[]): number => lookupNumber(results, ["stats", ...path]) ?? 0;
-  const clientCrashes = readCount("by-f", "crash", "info-count");
-  return {
-    total: readCount("count") - clientCrashes,
-    ok: readCount("ok-count"),
-    fail: readCount("fail-count"),
-    info: readCount("info-count") - clientCrashes,
-    clientCrashes,
-  };
-}
-
-/** Counts the values of a broadcast or set that the final reads lack. */
-export function countLostValues(results: DatumRecord): number {
-  return lookupNumber(results, ["workload", "lost-count"]) ?? 0;
-}
-
-/**
- * Counts the operations that failed with a declared error. The model verified these errors, so they do not
- * reduce availability.
- */
-export function countDeclaredErrors(results: DatumRecord): number {
-  const { total, ok } = countOperations(results);
-  const availableFraction = lookupNumber(results, ["availability", "ok-fraction"]) ?? 0;
-  return Math.max(0, Math.round(availableFraction * total) - ok);
-}
-
-/**
- * `all 50 operations succeeded`
- *
- * @param history - may have operations that never completed, which the results do not count
- */
-export function describeOperations(results: DatumRecord, history: readonly Operation[] = []): string {
-  const { total: completed, ok } = countOperations(results);
-  const total = Math.max(completed, countInvocations(history, completed));
+/** `all 50 operations succeeded` */
+export function describeOperations({ total, ok, declaredErrors }: OperationCounts, valid: Validity): string {
   if (total === 0) return "no operation of this workload was found";
   // Avoid the word "succeeded" in two cases. In an invalid run, some `ok` replies were wrong. In a run with
   // declared errors, some error replies were correct.
-  const isMisleading = (results["valid?"] === false && ok > 0) || countDeclaredErrors(results) > 0;
+  const isMisleading = (valid === false && ok > 0) || declaredErrors > 0;
   const verb = isMisleading ? "returned ok" : "succeeded";
   if (total === 1 && ok === 1) return `the only operation ${verb}`;
   const share = ok === total ? "all" : `${ok} of`;
   return `${share} ${pluralize(total, "operation")} ${verb}`;
-}
-
-/** Counts the history's operations, except for completed ones that the results omit, as in the final phase. */
-function countInvocations(history: readonly Operation[], countedCompletions: number): number {
-  let invocations = 0;
-  let completions = 0;
-  for (const op of history) {
-    if (op.process === "nemesis" || op.f === "crash") continue;
-    if (op.type === "invoke") invocations++;
-    else completions++;
-  }
-  return invocations - Math.max(0, completions - countedCompletions);
 }
 
 /** Captions a shrunk run. Omits the operation count, which final-phase retries can inflate by a hundred. */

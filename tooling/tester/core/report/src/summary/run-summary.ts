@@ -1,6 +1,7 @@
 /**
  * Decides what every screen says first about a run: its outcome, and the reason for it. The terminal, a store's
- * table, JSON, JUnit, the list of runs, the HTML report and the playground only render this.
+ * table, JSON, JUnit, the list of runs, the HTML report and the playground only render this. The run's
+ * figures are in run-figures.ts.
  */
 
 import type { Validity } from "@gossip-glomers/checkers";

@@ -11,24 +11,23 @@ import {
   findNarrowPass,
   formatMetric,
   type Grade,
-  gradeRun,
   type MetricName,
   type Metrics,
-  matchParts,
   type NarrowPass,
   type Part,
   type ReportedMetrics,
   readReportedMetrics,
   type Verdict,
-  withoutTargets,
 } from "@gossip-glomers/challenges";
 import type { Validity } from "@gossip-glomers/checkers";
 import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
+import type { JudgedRun } from "@gossip-glomers/engine/data";
 import { NS_PER_MS, type Run } from "@gossip-glomers/trace";
 import { capitalize } from "../format.ts";
 import { describeMessage } from "../result/describe-message.ts";
 import type { ResultFinding } from "../result/result.ts";
 import type { MeasuredRun } from "../summary/overload.ts";
+import { gradeParts } from "../summary/run-figures.ts";
 import { quoteSentence } from "./escape.ts";
 import type { Palette } from "./style.ts";
 
@@ -39,16 +38,17 @@ export interface PartVerdict {
   readonly missedLimit: boolean;
 }
 
-export function renderPartVerdict(measured: MeasuredRun, palette: Palette): PartVerdict {
+export function renderPartVerdict(
+  measured: MeasuredRun & Pick<JudgedRun, "partId">,
+  palette: Palette,
+): PartVerdict {
   const { header, results, valid, run } = measured;
   const metrics = readReportedMetrics(results);
   const missed: Grade["missed"][number][] = [];
   const lines: string[] = [];
   const warn = (text: string) => lines.push(`${palette.yellow("warning:")} ${text}`);
-  const parts = matchParts(header).map(withoutTargets);
   const isEstimate = valid === true && header.clock === "virtual";
-  for (const part of parts) {
-    const grade = gradeRun(part, valid, metrics);
+  for (const { part, grade } of gradeParts(measured)) {
     missed.push(...grade.missed);
     const mayBeDueToLoad = valid === true && excuseMisses(run.machineLoad, grade.missed, metrics) !== null;
     const caveat = mayBeDueToLoad ? ", perhaps because this machine was busy" : "";

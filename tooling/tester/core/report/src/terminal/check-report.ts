@@ -1,6 +1,5 @@
 /** Renders the output of `glomers check`: one run in full, several runs as a table, or JSON. */
 
-import { collectRunMetrics } from "@gossip-glomers/challenges";
 import type { Validity } from "@gossip-glomers/checkers";
 import {
   describeErrorsInLogs,
@@ -30,7 +29,8 @@ import {
 } from "@gossip-glomers/trace";
 import { withExecutedLines } from "../code/cite-lines.ts";
 import { pluralize, shortenValue, truncate } from "../format.ts";
-import { countLostValues, describeOperations } from "../summary/describe-run.ts";
+import { describeOperations } from "../summary/describe-run.ts";
+import { countLostValues, summarizeFigures } from "../summary/run-figures.ts";
 import { describeInOneLine, listFindings, type RunSummary, summarizeRun } from "../summary/run-summary.ts";
 import { renderPartVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
@@ -71,6 +71,8 @@ export interface CheckReportOptions {
   readonly code?: RunCode | null;
   /** Set if the caller grades the run itself, using additional limits and its own CPU load measurement. */
   readonly omitsGrade?: boolean;
+  /** Set if the run has no HTML report, and this command writes none. */
+  readonly lacksPage?: boolean;
 }
 
 /** Renders the verdict, the findings, and how our results compare with the stored ones. */
@@ -78,26 +80,29 @@ export function renderCheck({ name, run: checked, shrunk }: NamedRun, options: C
   const style = createStyle(options.colours, options.columns);
   const { columns, palette } = style;
   const { valid, results, header, isBareHistory, part } = checked;
-  const summary = summarizeRun(toJudgedRun(checked), shrunk);
+  const judged = toJudgedRun(checked);
+  const summary = summarizeRun(judged, shrunk);
+  const figures = summarizeFigures(judged);
   const ordered = listCheckFindings(checked);
   const findings = preferWholeRun(checked.run, ordered, "full-report");
-  const description = `${checked.config.workload} in ${name}: ${describeOperations(results, checked.run.history)}`;
+  const description = `${checked.config.workload} in ${name}: ${describeOperations(figures.operations, valid)}`;
 
   // Without a header we do not know the run's settings, so it cannot be matched to a challenge.
   const isGraded = header !== null && !checked.isAborted && options.omitsGrade !== true;
-  const challenge =
-    isGraded && summary.outcome !== "failed" ? renderPartVerdict({ ...checked, header }, palette).lines : [];
+  const challenge = isGraded && summary.outcome !== "failed" ? renderPartVerdict(judged, palette).lines : [];
 
   const fields: string[] = [];
   if (part !== null)
     fields.push(renderField("Part", `${summary.part}: ${describeShortfalls(part)}`, columns));
   if (summary.leadsWithFinding) fields.push(renderField("Run", `${description}.`, columns));
   else if (part === null) fields.push(renderField("Result", escapeControls(summary.headline), columns));
-  fields.push(...renderStatistics(checked, checked.latencies(), columns));
+  fields.push(...renderStatistics(figures, columns));
   fields.push(...renderAnomalyNames(results, palette));
   const citesOperations = findings[0]?.story.steps.some(({ operation }) => operation !== undefined);
   if (citesOperations && !isBareHistory)
     fields.push(renderField("Numbers", explainOperationNumbers(checked), columns));
+  if (options.lacksPage === true && (findings[0]?.story.others.length ?? 0) > 0)
+    fields.push(renderField("Page", "To write the HTML report, add --page to glomers check.", columns));
   if (options.debugCommand !== null) fields.push(renderField("Debug", options.debugCommand));
 
   const { code = null } = options;
@@ -370,7 +375,7 @@ export function checkToJson(checked: CheckedRun, shrunk: JudgedRun | null = null
     summary: { outcome, part, headline, because, maelstrom, busy },
     ...(verdicts === undefined ? {} : { verdicts: wireJson(verdicts) }),
     workload: omitInventedTimes(wireJson(workload ?? null)),
-    measures: Object.fromEntries(collectRunMetrics(checked)),
+    measures: Object.fromEntries(summarizeFigures(toJudgedRun(checked)).measures),
     // `row` has the finding of a failed part.
     findings: listCheckFindings({ ...checked, part: null })
       .map(findingToJson)

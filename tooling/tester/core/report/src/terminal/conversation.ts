@@ -11,7 +11,6 @@ import {
   type Regularity,
 } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
-import { groupDigits } from "../format.ts";
 import {
   CONVERSATION_HEADINGS,
   type ConversationCell,
@@ -59,13 +58,13 @@ export function renderConversation(
 /** `172 "bump" messages between nodes in the whole run: 0 lost, 161 answered, 11 failed with code 11.` */
 export function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolean): string {
   const { type, sent, answered, refused, ignored } = row;
-  const counts = [`${formatLost(row)} lost`, `${groupDigits(answered)} answered`];
+  const counts = [`${formatLost(row)} lost`, `${answered} answered`];
   // Say "unanswered" rather than "ignored", because an overloaded node may not have read the requests yet.
-  if (ignored > 0) counts.push(`${groupDigits(ignored)} unanswered`);
+  if (ignored > 0) counts.push(`${ignored} unanswered`);
   if (refused.size > 0) counts.push(formatRefusals(row, "failed with"));
   const scope = isBesideShrunkRun ? "original" : "whole";
   const noun = sent === 1 ? "message" : "messages";
-  return `${groupDigits(sent)} "${formatType(type)}" ${noun} between nodes in the ${scope} run: ${counts.join(", ")}.`;
+  return `${sent} "${formatType(type)}" ${noun} between nodes in the ${scope} run: ${counts.join(", ")}.`;
 }
 
 function renderRegularities(
@@ -117,7 +116,7 @@ function summarizeUnanswered(
   if (rows.length === 0) return [];
   const named = rows
     .slice(0, MAX_UNANSWERED_TYPES)
-    .map(({ sent, type, from, to }) => `${groupDigits(sent)} "${formatType(type)}" (${from} → ${to})`);
+    .map(({ sent, type, from, to }) => `${sent} "${formatType(type)}" (${from} → ${to})`);
   if (rows.length > named.length) named.push(`and ${rows.length - named.length} more`);
   return wrapText(quoteSentence(`${label}: ${named.join(", ")}.`), columns);
 }

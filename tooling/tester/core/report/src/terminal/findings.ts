@@ -221,7 +221,7 @@ function listFurtherCases(story: Story): string {
 function offerFurtherCases({ others, count }: Story): string {
   if (others.length === 0) return "";
   const shown = others.length < count - 1 ? `the next ${others.length}` : "each case";
-  return `The HTML report shows ${shown}. To generate it, add --page to glomers check.`;
+  return `The HTML report shows ${shown}.`;
 }
 
 /** `2 more findings, also at n1 and n2` */

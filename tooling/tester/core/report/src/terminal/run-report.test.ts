@@ -120,7 +120,7 @@ Everything looks good! ヽ(‘ー\`)ノ`,
 Also found:
   warning  n1 left its last request without an answer. It said nothing at all from then on.
 
-Run         echo on 1 node: all 50 operations succeeded in 10.0 s.
+Run         echo on 1 node: all 50 operations returned ok in 10.0 s.
 Replies     latency p50 13 ms, p99 13 ms, max 13 ms
 Messages    102 with clients, 0 between servers, 0 per operation
 Store       store/echo/20260101T000000.000Z
@@ -144,7 +144,8 @@ Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
       { ...run, valid: false, status: "invalid", findings },
       { store, colours: false },
     );
-    expect(text.replace(/\s+/g, " ")).toContain(`The HTML report shows ${shown}. To generate it, add --page`);
+    expect(text.replace(/\s+/g, " ")).toContain(`The HTML report shows ${shown}.`);
+    expect(text, "the run has just written its page").not.toContain("--page");
   });
 
   it("gives a further finding its whole cause, and the number of its cases", () => {

@@ -9,12 +9,12 @@
 import { wasStartCrowded } from "@gossip-glomers/challenges";
 import { describeUnforwardedError, phrase, preferWholeRun, render } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
-import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents } from "@gossip-glomers/trace";
 import { withExecutedLines } from "../code/cite-lines.ts";
 import { formatSeconds, pluralize } from "../format.ts";
 import { describeOperations, REPLAY_NOTES } from "../summary/describe-run.ts";
 import { explainSlowStart } from "../summary/overload.ts";
+import { countOperations, summarizeFigures } from "../summary/run-figures.ts";
 import { findReason, listBriefFindings, listFindings, summarizeRun } from "../summary/run-summary.ts";
 import { renderPartVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
@@ -137,7 +137,7 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   const fields: string[] = [];
   if (summarizeRun(judged).leadsWithFinding)
     fields.push(renderField("Run", `${describeRun(judged)}.`, columns));
-  fields.push(...renderStatistics(judged, summarizeLatencies(run), columns));
+  fields.push(...renderStatistics(summarizeFigures(judged), columns));
   fields.push(...renderAnomalyNames(results, palette));
   if (judged.status !== "valid") fields.push(...renderDate(judged, columns));
   if (page !== null) fields.push(renderField("Page", page));
@@ -242,10 +242,11 @@ export function renderRunLocation(
 }
 
 /** Returns a summary such as `echo on 1 node: all 50 operations succeeded in 10.0 s`. */
-function describeRun({ header, results, duration, figuresEnd = duration }: RunResult): string {
+function describeRun({ header, run, valid, results, duration, figuresEnd = duration }: RunResult): string {
   const clock = header.clock === "virtual" ? " of virtual time" : "";
   const cluster = `${header.workload} on ${pluralize(header.nodes.length, "node")}`;
-  return `${cluster}: ${describeOperations(results)} in ${formatSeconds(figuresEnd)}${clock}`;
+  const operations = describeOperations(countOperations(results, run.history), valid);
+  return `${cluster}: ${operations} in ${formatSeconds(figuresEnd)}${clock}`;
 }
 
 const MAELSTROM_CLOSING_LINES = {

@@ -1,9 +1,9 @@
 /** A filter, a table of the events that match it, and the details of the selected one. */
+
 import type { Nanoseconds } from "@gossip-glomers/trace";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { groupDigits } from "../../format.ts";
-import { formatCount } from "../format.ts";
+import { pluralize } from "../../format.ts";
 import type { Span } from "../timeline/span.ts";
 import type { Searchable } from "./filter.ts";
 import { useMatches } from "./use-matches.ts";
@@ -32,7 +32,7 @@ interface Props<Row> extends TimelineLink {
   /** Translates the user's input into filter syntax. */
   readonly expandQuery?: (query: string) => string;
   readonly exampleQuery: string;
-  /** The table selects this row whenever it changes. */
+  /** The table selects this row whenever it changes, or the first row if there is none. */
   readonly followedRow?: Row | undefined;
   readonly renderDetails: (row: Row) => ComponentChildren;
 }
@@ -50,9 +50,7 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
   const selectedIndex = chosenRow === undefined ? 0 : Math.max(rows.indexOf(chosenRow), 0);
   const selectedRow = rows[selectedIndex];
 
-  useEffect(() => {
-    if (followedRow !== undefined) setChosenRow(followedRow);
-  }, [followedRow]);
+  useEffect(() => setChosenRow(followedRow), [followedRow]);
 
   useEffect(() => {
     if (window === null) return;
@@ -78,8 +76,8 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
           />
         </label>
         <span role="status" aria-busy={!isComplete}>
-          {rows !== props.rows && `${groupDigits(rows.length)}${isComplete ? "" : "…"} of `}
-          {formatCount(props.rows.length, noun)}
+          {rows !== props.rows && `${rows.length}${isComplete ? "" : "…"} of `}
+          {pluralize(props.rows.length, noun)}
         </span>
         {onShowTime !== null && selectedRow?.at !== undefined && (
           <span class="keys">double-click or Enter: show in the timeline</span>

@@ -1,13 +1,14 @@
 /** The table of the lines that nodes wrote to stderr. */
+
 import { formatTime, removeColours } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds, Run } from "@gossip-glomers/trace";
 import { sum } from "d3-array";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
+import { pluralize } from "../../format.ts";
 import type { NodeLog } from "../../page-data.ts";
 import { escapeControls } from "../../terminal/escape.ts";
 import { Panel } from "../details.tsx";
-import { formatCount } from "../format.ts";
 import { EventBrowser, type TimelineLink } from "./event-browser.tsx";
 import type { Column } from "./virtual-table.tsx";
 
@@ -66,7 +67,7 @@ function describeLogs(untimedLogs: readonly NodeLog[] | null, lines: readonly Lo
   const origin = "What each node wrote to stderr. Maelstrom does not record when.";
   const omittedCount = sum(untimedLogs, (log) => log.totalLines - log.lines.length);
   if (omittedCount === 0) return origin;
-  return `${origin} The page omits ${formatCount(omittedCount, "early line")}: see the run’s node-logs folder.`;
+  return `${origin} The page omits ${pluralize(omittedCount, "early line")}: see the run’s node-logs folder.`;
 }
 
 /** As in the terminal, colours are removed, and other control characters become visible escapes. */

@@ -9,7 +9,7 @@ import {
   typeOf,
   viewReceivedBody,
 } from "@gossip-glomers/trace";
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { truncate } from "../../format.ts";
 import { MessageDetails } from "../details.tsx";
@@ -20,13 +20,20 @@ import type { Column } from "./virtual-table.tsx";
 /** Longer than any screen can show. The details panel shows the whole body. */
 const MAX_CELL_LENGTH = 300;
 
-interface Props extends TimelineLink {
+export interface MessageSectionProps extends TimelineLink {
   readonly run: Run;
   /** The message id of the selected story step. */
   readonly followedId: number | null;
+  /** Rendered below the heading. */
+  readonly children?: ComponentChildren;
 }
 
-export function MessageSection({ run, followedId, ...link }: Props): JSX.Element | null {
+export function MessageSection({
+  run,
+  followedId,
+  children,
+  ...link
+}: MessageSectionProps): JSX.Element | null {
   const messages = useMemo(() => [...run.messages.values()], [run]);
   if (messages.length === 0) return null;
   const columns: readonly Column<SendEvent>[] = [
@@ -47,6 +54,7 @@ export function MessageSection({ run, followedId, ...link }: Props): JSX.Element
   return (
     <section id="messages">
       <h2>Messages</h2>
+      {children}
       <EventBrowser
         {...link}
         noun="message"

@@ -33,6 +33,10 @@ interface Props {
   readonly onShowSpan: ((span: Span) => void) | undefined;
   readonly onStepHover: ((step: StoryStep | null) => void) | undefined;
   readonly onStepSelect: (step: StoryStep | null) => void;
+  /** A page with a shrunk run has two diagrams. The keys control only the active one. */
+  readonly isActive: boolean;
+  /** Called when the reader clicks the case, or moves the keyboard's focus into it. */
+  readonly onActivate: () => void;
 }
 
 export function CaseView(props: Props): JSX.Element {
@@ -42,19 +46,19 @@ export function CaseView(props: Props): JSX.Element {
   const [ref, width] = useWidth();
   const [selectedIndex, setSelectedIndex] = useState(keyIndex);
   const [hoveredIndex, setHoveredIndex] = useState<number | null>(null);
-  const stepper = useStepper(steps);
+  const stepper = useStepper(steps, props.isActive);
   const { revealedCount } = stepper;
   useEffect(() => {
     setSelectedIndex(revealedCount === null ? keyIndex : revealedCount - 1);
     setHoveredIndex(null);
-  }, [revealedCount, keyIndex]);
+  }, [revealedCount, keyIndex, shownCase.finding, shownCase.index]);
   useEffect(
     () => onStepHover?.(hoveredIndex === null ? null : (steps[hoveredIndex] ?? null)),
     [hoveredIndex],
   );
   const hasStep = (delta: number): boolean =>
     revealedCount !== null || steps[selectedIndex + delta] !== undefined;
-  useArrowKeys(ref, hasStep, (delta) => {
+  useArrowKeys(ref, props.isActive, hasStep, (delta) => {
     setHoveredIndex(null);
     if (revealedCount !== null) stepper.advance(delta);
     else setSelectedIndex((index) => clamp(index + delta, 0, steps.length - 1));
@@ -96,7 +100,7 @@ export function CaseView(props: Props): JSX.Element {
     </>
   );
   return (
-    <div class="case" ref={ref}>
+    <div class="case" ref={ref} onPointerDown={props.onActivate} onFocusIn={props.onActivate}>
       {linearization !== undefined && (
         <LinearizationView key={shownCase.finding} linearization={linearization} />
       )}

@@ -27,7 +27,7 @@ export function listCases(data: PageData, trace: LoadedTrace | null): readonly C
   const correctSource = createSourceCorrector(trace?.run ?? null, data.code);
   return data.findings.flatMap(({ story }, finding) => {
     const others = trace?.cases[finding] ?? [];
-    return [story, ...others].map(({ headline, because, steps, phrases }, index) => ({
+    return [story, ...others.map(withHeadline)].map(({ headline, because, steps, phrases }, index) => ({
       finding,
       index,
       hasNext: index < others.length,
@@ -38,6 +38,11 @@ export function listCases(data: PageData, trace: LoadedTrace | null): readonly C
       subject: findMissingValue(phrases.headline) ?? (trace && findSubject(trace.run, steps)),
     }));
   });
+}
+
+/** A case from another node has its headline as its label. */
+function withHeadline(other: StoryCase): StoryCase {
+  return other.headline === "" ? { ...other, headline: other.label } : other;
 }
 
 /**

@@ -1,26 +1,30 @@
 /** Shows the headline and steps of a shrunk run. The original run appears below. */
-import { parseTrace, runOfEvents } from "@gossip-glomers/trace";
+import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { ShrunkPage } from "../../page-data.ts";
 import type { Headline } from "../../summary/run-summary.ts";
-import { createSourceCorrector, Sources } from "../sources.ts";
+import { Sources } from "../sources.ts";
+import { useShrunkRun } from "../use-shrunk-run.ts";
 import { CaseView } from "./case-view.tsx";
 import { listCases } from "./cases.ts";
 
-/** A shrunk run has one case, and the table of messages below shows the original run. */
+/** A shrunk run has one case. */
 const ignore = (): void => {};
 
-export function ShrunkCase({
-  shrunk: { caption, data, trace },
-  original,
-}: {
+interface Props {
   readonly shrunk: ShrunkPage;
   /** The headline and the cause in the original run. */
   readonly original: Headline;
-}): JSX.Element {
-  const run = useMemo(() => runOfEvents(parseTrace(trace).events), [trace]);
-  const correctSource = useMemo(() => createSourceCorrector(run, data.code), [run, data]);
+  /** See `CaseView`. */
+  readonly isActive: boolean;
+  readonly onActivate: () => void;
+  readonly onStepSelect: (step: StoryStep | null) => void;
+}
+
+export function ShrunkCase({ shrunk, original, isActive, onActivate, onStepSelect }: Props): JSX.Element {
+  const { caption, data } = shrunk;
+  const { run, correctSource } = useShrunkRun(shrunk);
   const [shownCase] = useMemo(() => listCases(data, null), [data]);
   const { headline, because } = shownCase ?? original;
   const news = [original.headline, original.because].filter(
@@ -41,7 +45,9 @@ export function ShrunkCase({
             onShowCase={ignore}
             onShowSpan={undefined}
             onStepHover={undefined}
-            onStepSelect={ignore}
+            onStepSelect={onStepSelect}
+            isActive={isActive}
+            onActivate={onActivate}
           />
         </Sources.Provider>
       )}

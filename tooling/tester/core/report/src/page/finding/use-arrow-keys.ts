@@ -12,13 +12,17 @@ const DELTA_BY_KEY: ReadonlyMap<string, number> = new Map([
  * Calls `onMove` with -1 or 1 for an arrow key. Applies when a button inside `ref` has focus, or when no
  * control has. In the second case, Up and Down scroll the page instead if no step is left or the diagram is off
  * screen.
+ *
+ * @param hasKeys - false while the keys control another diagram
  */
 export function useArrowKeys(
   ref: RefObject<HTMLElement | null>,
+  hasKeys: boolean,
   hasStep: (delta: number) => boolean,
   onMove: (delta: number) => void,
 ): void {
   useLayoutEffect(() => {
+    if (!hasKeys) return;
     const onKeyDown = (event: KeyboardEvent): void => {
       const { key, ctrlKey, metaKey, altKey, shiftKey, target } = event;
       const delta = DELTA_BY_KEY.get(key);
@@ -27,8 +31,6 @@ export function useArrowKeys(
       const isOnControl = target !== document.body && !(target instanceof HTMLHeadingElement);
       const isVertical = key === "ArrowUp" || key === "ArrowDown";
       const scrolls = isVertical && !(hasStep(delta) && isInSight(ref.current?.querySelector(".story")));
-      // A page with a shrunk run has two diagrams. Ignore a key that was already handled, so that only one
-      // diagram moves.
       const isUnclaimed = !isOnControl && !scrolls && !event.defaultPrevented;
       if (!isWithin && !isUnclaimed) return;
       event.preventDefault();

@@ -12,7 +12,6 @@ import {
 } from "@gossip-glomers/diagnostics";
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { groupDigits } from "../../format.ts";
 import { LaneDrawing } from "./lanes.tsx";
 import {
   expandGap,
@@ -70,9 +69,7 @@ export function LinearizationView({ linearization }: { readonly linearization: L
             <tbody>
               <tr class="start">
                 <td colSpan={3} />
-                <td colSpan={2}>
-                  {omittedCount === 0 ? "start" : `after ${groupDigits(omittedCount)} operations`}
-                </td>
+                <td colSpan={2}>{omittedCount === 0 ? "start" : `after ${omittedCount} operations`}</td>
                 <td class="value">{abbreviateMiddle(startState, MAX_CELL_CHARS)}</td>
               </tr>
               {lines.map((line, number) => (
@@ -130,7 +127,7 @@ function TableLine({ line, hasNodes, isSelected, onHover, onSelect, onExpand }: 
         <td colSpan={3} />
         <td colSpan={3}>
           <button type="button" class="link" onClick={() => onExpand(line)}>
-            {groupDigits(line.rows.length)} more
+            {line.rows.length} more
           </button>
         </td>
       </tr>

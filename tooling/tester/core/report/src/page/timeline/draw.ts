@@ -1,7 +1,9 @@
 /** Draws the timeline on a canvas. Lengths are in CSS pixels. */
+
 import { formatDuration } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds } from "@gossip-glomers/trace";
-import { computeTimeTicks, formatCount } from "../format.ts";
+import { pluralize } from "../../format.ts";
+import { computeTimeTicks } from "../format.ts";
 import { createSegment } from "../geometry.ts";
 import {
   type Context,
@@ -66,7 +68,7 @@ function drawTimeAxis(context: Context, { tracks, span, theme, layout }: DrawSta
     context.fillStyle = theme.soft;
     const repeatCount = countRepeats(tracks, { from, to });
     if (repeatCount > 0)
-      drawUpwards(context, formatCount(repeatCount, "repeat"), centre, layout.height - LABEL_GAP);
+      drawUpwards(context, pluralize(repeatCount, "repeat"), centre, layout.height - LABEL_GAP);
   }
   for (const part of listUnfoldedSpans(span).filter(({ from, to }) => from < to)) {
     for (const { at, label } of computeTimeTicks(part, (toX(part.to) - toX(part.from)) / TICK_SPACING)) {

@@ -1,13 +1,16 @@
 /** The line above the timeline: the value to follow, the counts of visible items, and the legend. */
+
 import type { JSX } from "preact";
+import { pluralize } from "../../format.ts";
 import type { FollowedValue } from "../follow.ts";
-import { formatCount } from "../format.ts";
 import { overlaps, type Span } from "./span.ts";
 import { findMessagesIn, type Tracks } from "./tracks.ts";
 
 interface Props {
   readonly tracks: Tracks;
   readonly span: Span;
+  /** See `PageData`. */
+  readonly uncountedOperations: readonly number[];
   readonly hasPartitions: boolean;
   readonly followed: FollowedValue | null;
   readonly query: string;
@@ -18,7 +21,9 @@ interface Props {
 export function Toolbar(props: Props): JSX.Element {
   const { tracks, span, hasPartitions, followed, query, placeholder, onQueryChange } = props;
   const messageCount = findMessagesIn(tracks, span).length;
-  const operationCount = tracks.operations.filter((operation) => overlaps(operation, span)).length;
+  const operations = tracks.operations.filter((operation) => overlaps(operation, span));
+  const uncounted = new Set(props.uncountedOperations);
+  const finalCount = operations.filter(({ index }) => uncounted.has(index)).length;
   return (
     <div class="tools">
       <label>
@@ -30,11 +35,12 @@ export function Toolbar(props: Props): JSX.Element {
         />
       </label>
       <span>
-        In view: {formatCount(messageCount, "message")} between nodes,{" "}
-        {formatCount(operationCount, "operation")}
+        In view: {pluralize(messageCount, "message")} between servers,{" "}
+        {pluralize(operations.length - finalCount, "operation")}
+        {finalCount > 0 && `, and ${pluralize(finalCount, "request")} of the final phase`}
         {followed !== null &&
           tracks.messages.length > 0 &&
-          `. In total, ${formatCount(followed.messageIds.size, "message")} contained ${followed.query}`}
+          `. In total, ${pluralize(followed.messageIds.size, "message")} contained ${followed.query}`}
       </span>
       <span class="keys">
         {followed !== null && followed.receivedAt.size > 0 && <span>blue: has {followed.query}</span>}
