@@ -4,7 +4,7 @@ import type { CopyPlan } from "@gossip-glomers/host/build/executable";
 import { type Finding, warning } from "@gossip-glomers/maelstrom";
 import { confineScript } from "@gossip-glomers/programs/copy/choose-copy";
 import { describeOmissions } from "@gossip-glomers/programs/copy/omissions";
-import { planCopy } from "@gossip-glomers/programs/copy/plan-copy";
+import { planModuleCopy } from "@gossip-glomers/programs/copy/plan-copy";
 import { detectLanguage } from "@gossip-glomers/programs/detect-language";
 import { resolveExecutable } from "@gossip-glomers/programs/resolve-executable";
 import { resolveSubjectPath } from "@gossip-glomers/programs/resolve-subject";
@@ -29,7 +29,7 @@ async function findPlan(subject: Subject, directory: string): Promise<CopyPlan |
   }
   const path = await resolveSubjectPath(subject, directory);
   const isScript = detectLanguage(path).compilation === "quick";
-  return isScript ? planCopy(directory, [path]) : undefined;
+  return isScript ? planModuleCopy(directory, path) : undefined;
 }
 
 /** Another check reports a program that cannot start. */

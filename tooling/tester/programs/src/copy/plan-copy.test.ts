@@ -3,7 +3,7 @@ import { join, relative } from "node:path";
 import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { describeOmissions } from "./omissions.ts";
-import { LIMITS, planCopy } from "./plan-copy.ts";
+import { LIMITS, planCopy, planModuleCopy } from "./plan-copy.ts";
 
 /** The files are sparse, and take no space. */
 function createFolder(megabytesByFile: Readonly<Record<string, number>>): string {
@@ -42,6 +42,18 @@ it.each<[string, Record<string, number>, string[]]>([
 it("a copy keeps the program, even in the largest folder", async () => {
   const folder = createFolder({ "work/node.py": 1, "work/a": 400, "work/b": 300 });
   expect(await listOmitted(folder, "work/node.py")).toEqual(["work/a"]);
+});
+
+it("a module's copy covers the workspace only if the module is in it", async () => {
+  const root = createProject({
+    "package.json": { workspaces: ["echo"] },
+    "echo/package.json": {},
+    "a.mjs": "",
+  });
+  const directory = join(root, "echo");
+  expect((await planModuleCopy(directory, join(root, "a.mjs"))).folder).toBe(root);
+  const outside = join(createProject({ "a.mjs": "" }), "a.mjs");
+  expect((await planModuleCopy(directory, outside)).folder).toBe(directory);
 });
 
 it("a copy omits a folder with too many files, or only its data files if the program is there", async () => {

@@ -36,8 +36,11 @@ export function findCopiedFolder(directory: string): string {
  * @param directory - the user's current folder
  * @param programPaths - absolute paths that the copy never omits. It may omit entries of a folder among them.
  */
-export async function planCopy(directory: string, programPaths: readonly string[]): Promise<CopyPlan> {
-  const folder = findCopiedFolder(directory);
+export async function planCopy(
+  directory: string,
+  programPaths: readonly string[],
+  folder: string = findCopiedFolder(directory),
+): Promise<CopyPlan> {
   const targets = programPaths.map((path) => ifAccessible(() => realpathSync(path)) ?? path);
   const requiredPaths = [directory, ...programPaths, ...targets];
   const candidates: Candidate[] = [];
@@ -65,6 +68,12 @@ export async function planCopy(directory: string, programPaths: readonly string[
   const omitted = [...dropped].map(({ path }) => path);
   const hugeFiles = fitting.flatMap((candidate) => candidate.hugeFiles);
   return { folder, directory, omitted: new Set([...omitted, ...hugeFiles, ...looseFiles]) };
+}
+
+/** Plans the copy for `--module`. A module outside the workspace cannot follow its links, and needs no copy of it. */
+export function planModuleCopy(directory: string, entry: string): Promise<CopyPlan> {
+  const project = findCopiedFolder(directory);
+  return planCopy(directory, [entry], isWithin(realpathSync(entry), project) ? project : directory);
 }
 
 /** If one folder has too many files, these go first. Each is smaller than a subfolder, which may contain code. */
