@@ -103,10 +103,10 @@ import handlers
   writeFiles(folder, { "lib/handlers.py": readFileSync(join(folder, entry)), [entry]: main });
 }
 
-/** The file is too large for the folder's copy. */
+/** The file just fits into the folder's copy. With a larger one, a crash as a process would get no verdict. */
 function addHugeFile({ folder }: Project): void {
   writeFiles(folder, { "recording.mp4": "" });
-  truncateSync(join(folder, "recording.mp4"), 700 * 2 ** 20);
+  truncateSync(join(folder, "recording.mp4"), 450 * 2 ** 20);
 }
 
 function addManyFiles({ folder }: Project): void {
