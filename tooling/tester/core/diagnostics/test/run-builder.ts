@@ -202,7 +202,7 @@ export class RunBuilder {
   }
 }
 
-/** `error flood: Message storm: …` for each finding. */
+/** `error flood: Heavy traffic: …` for each finding. */
 export function summarize(findings: readonly Finding[]): readonly string[] {
   return findings.map(({ severity, kind, story }) =>
     `${severity} ${kind}: ${story.headline} ${story.because}`.trim(),

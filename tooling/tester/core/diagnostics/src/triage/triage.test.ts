@@ -186,7 +186,7 @@ describe("a storm", () => {
     run.timeOut(run.call("n0", { type: "read" }));
     const findings = run.diagnose(checkCounter);
     expect(summarize(findings)).toEqual([
-      "error flood: Message storm: the nodes sent 300 messages per operation. " +
+      "error flood: Heavy traffic: the nodes sent 300 messages per operation. " +
         "n0 sent n1 the same message 300 times in 299 ms. The message is forwarded in a loop: 300 copies from other nodes reached n0. " +
         "1 operation timed out.",
     ]);

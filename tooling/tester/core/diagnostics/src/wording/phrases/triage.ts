@@ -210,7 +210,7 @@ export const TRIAGE_WORDING = {
   "service-request-lacks-field": (p: { node: string; service: string; type: string; name: string }): string =>
     `${p.node}'s ${p.type} request to ${p.service} is missing the field "${p.name}".`,
   "message-storm": (p: { count: number }): string =>
-    `Message storm: the nodes sent ${p.count} messages per operation.`,
+    `Heavy traffic: the nodes sent ${p.count} messages per operation.`,
   "standstill-storm": (p: { count: number }): string =>
     `Message storm: the nodes sent ${p.count} messages without a pause.`,
   "retries-never-answered": (p: { type: string }): string =>
