@@ -40,6 +40,7 @@ test.skipIf(!hasBrowser)(
     await page.getByRole("button", { name: "Run the official test" }).click();
     await officialRequest;
     // A change to its settings does not make it the short run, whose own settings stay saved.
+    await page.getByRole("button", { name: "Settings" }).click();
     await page.getByLabel("Latency").fill("9");
     await page.getByLabel("Latency").blur();
     await page.getByText("This is the official test, with your changes.").waitFor();
