@@ -16,7 +16,8 @@ const SIX_EMPTY_POLLS = Array.from({ length: 6 }, () => []);
 test("rejects a node whose final polls stall before an acknowledged record", () => {
   expect(consumeAtPeer([FIRST], ...SIX_EMPTY_POLLS)).toEqual([
     "error stale-poll: Value 6 of key 7 was acknowledged, but is missing from the final polls on n1. The nodes " +
-      "exchanged no messages, so nothing was replicated.",
+      "exchanged no messages, yet n1 returned value 5 of key 7, which was written at another node. " +
+      "So they appear to share data in a way that the test cannot see.",
     expect.stringMatching(/^warning verdicts-differ/),
   ]);
 });

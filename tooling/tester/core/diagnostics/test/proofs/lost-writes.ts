@@ -19,6 +19,24 @@ export const LOST_WRITE_PROOFS: Proofs = {
   "no-messages-between-nodes": ({ node }, raw) =>
     raw.nodes.includes(node) && raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)),
 
+  "value-arrived-without-message": ({ reader, key, value }, raw) => {
+    const isWrite = ({ body }: RawMessage): boolean =>
+      body.txn?.some(([f, k, v]: unknown[]) => f !== "r" && String(k) === key && v === value) ??
+      (String(body.key ?? null) === String(key) &&
+        [body.value, body.to, body.message, body.msg, body.element].includes(value));
+    const writes = raw.messages.filter((message) => isClient(message.src) && isWrite(message));
+    const isForeign = ({ sendPosition }: RawMessage): boolean => {
+      const earlier = writes.filter((write) => write.sendPosition < sendPosition);
+      return earlier.length > 0 && earlier.every(({ dest }) => dest !== reader);
+    };
+    return (
+      raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)) &&
+      raw.messages.some(
+        (reply) => reply.src === reader && containsNumber(reply.body, value) && isForeign(reply),
+      )
+    );
+  },
+
   "other-value-sent": ({ node, to }, _raw, shown) =>
     shown.some(({ src, dest, values }) => src === node && dest === to && values.length === 1),
 

@@ -15,7 +15,7 @@ import {
   senderOf,
   typeOf,
 } from "@gossip-glomers/trace";
-import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
+import { explainIsolatedNodes, explainOutsideChannel } from "../../causes/isolated-nodes.ts";
 import { describeFrame } from "../../crashes/crash.ts";
 import type { ValueFlow } from "../../evidence/value-flow.ts";
 import { type Cause, joinCauses } from "../../finding/cause.ts";
@@ -33,6 +33,9 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   const neverSent = losses.filter(({ fate }) => fate.kind === "never-sent");
   const [loss] = neverSent;
   if (loss === undefined || neverSent.length < lackingNodes.length) return undefined;
+
+  const outsideChannel = explainOutsideChannel(flow.run);
+  if (outsideChannel !== undefined) return { ...outsideChannel, node: origin };
 
   const omission = findOmission(missing);
   const shownLoss = neverSent.find(({ reader }) => reader === omission?.dest) ?? loss;

@@ -145,6 +145,9 @@ export const CAUSE_WORDING = {
   /** The sentence does not mention `node`, because we do not know whether that node has the value. */
   "no-messages-between-nodes": (_: { node: string }): string =>
     "The nodes exchanged no messages, so nothing was replicated.",
+  "value-arrived-without-message": (p: { reader: string; key: string | null; value: number }): string =>
+    `The nodes exchanged no messages, yet ${p.reader} returned value ${p.value}${p.key === null ? "" : ` of key ${p.key}`}, which was written at another node. ` +
+    "So they appear to share data in a way that the test cannot see.",
 
   // Reading from a service
   "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return stale values.`,

@@ -1,0 +1,46 @@
+/**
+ * Detects that nodes share data without sending messages, as front ends for a store outside the test do.
+ * The absence of a message then says nothing about what a node knew.
+ */
+import { perRun, type Run } from "@gossip-glomers/trace";
+import { valuesReadBy } from "./operation-values.ts";
+import { type WrittenValue, WrittenValues } from "./written-values.ts";
+
+export interface ForeignRead {
+  readonly node: string;
+  readonly written: WrittenValue;
+}
+
+/**
+ * Returns the first read of a value that clients had sent only to other nodes.
+ *
+ * A faulty node may return such a value by chance. So a 0 does not count, because it is a common default. And
+ * nothing counts if any read returned a value that no client had written.
+ */
+export function findForeignRead(run: Run): ForeignRead | null {
+  return getSearchResult(run).read;
+}
+
+/** Every case of a finding asks, so search only once. */
+const getSearchResult = perRun((run) => ({ read: searchReads(run) }));
+
+function searchReads(run: Run): ForeignRead | null {
+  const values = WrittenValues.of(run);
+  const receivers = new Map<WrittenValue, Set<string>>();
+  let first: ForeignRead | null = null;
+  for (const { op, node, request = -1 } of run.operationEvents.values()) {
+    if (node === undefined) continue;
+    if (op.type === "invoke") {
+      for (const written of values.inRequest(request)) receivers.getOrInsert(written, new Set()).add(node);
+    }
+    if (op.type !== "ok") continue;
+    for (const [value, key] of valuesReadBy(op, values.isKeyed)) {
+      if (value === null) continue;
+      const written = values.find(value, key);
+      const nodes = written && receivers.get(written);
+      if (written === undefined || nodes === undefined) return null;
+      if (!nodes.has(node) && value !== 0) first ??= { node, written };
+    }
+  }
+  return first;
+}
