@@ -21,6 +21,16 @@ test("an instance is printed without the clients that it keeps", () => {
   expect(printValue(log)).toBe("{offsets: [1]}");
 });
 
+test("a node's runtime is not printed, although it has fields", () => {
+  class SimulatedRuntime {
+    readonly name = "n2";
+    wallTime() {}
+    setTimer() {}
+    send() {}
+  }
+  expect(printValue(new SimulatedRuntime())).toBe("{…}");
+});
+
 test("a table of callbacks keeps its ids", () => {
   expect(printValue({ 7() {} })).toBe("{7: …}");
 });
