@@ -11,6 +11,7 @@ const FACT_FIELDS: { readonly [kind in LineFact["kind"]]: Test } = {
   stalled: objectWith({ duration: isNumber }),
   delayed: objectWith({ duration: isNumber, count: isNumber }),
   settles: objectWith({ value: isText, peer: isText, from: isText, nextMessage: optional(isNumber) }),
+  "precedes-registration": objectWith({ file: isText, line: isNumber }),
   "late-reply": objectWith({}),
   "no-reply": objectWith({}),
   unanswered: objectWith({}),

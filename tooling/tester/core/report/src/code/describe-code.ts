@@ -187,6 +187,8 @@ export function describeFact(fact: LineFact): string {
     }
     case "settles":
       return `After a message from ${fact.from}, this line changed the entry for ${fact.peer} and ${fact.value}.`;
+    case "precedes-registration":
+      return `Start-up was last seen at this line. ${formatSource(fact)} registers the handler, and must run before the node starts to read messages.`;
     case "late-reply":
       return "The reply is late: the client has given up.";
     case "no-reply":

@@ -11,9 +11,11 @@ import {
 import {
   type Execution,
   findLastExchange,
+  Journal,
   type Nanoseconds,
   type Run,
   senderOf,
+  typeOf,
   type Visit,
 } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
@@ -46,6 +48,10 @@ export interface Failure {
   readonly faultyStep?: StoryStep | undefined;
   /** The node that the cause proves to have lost or repeated an update. */
   readonly blamedNode?: string | undefined;
+  /** The id of the `topology` message, if the cause cites it. */
+  readonly topology?: number | undefined;
+  /** Set if a node exited because it had no handler for this type of message. */
+  readonly unhandled?: { readonly node: string; readonly type: string } | undefined;
 }
 
 export function toFailure(finding: Finding, run: Run): Failure {
@@ -65,7 +71,16 @@ export function toFailure(finding: Finding, run: Run): Failure {
     isAtNamedLines,
     faultyStep: findFaultyStep(finding.story),
     blamedNode,
+    topology: findCitedTopology(finding, run),
+    unhandled: phrases.headline.id === "exited-without-handler" ? phrases.headline.params : undefined,
   };
+}
+
+function findCitedTopology({ story }: Finding, run: Run): number | undefined {
+  const fact = story.phrases.because.find((each) => each.id === "topology-named-neighbours");
+  if (fact === undefined) return undefined;
+  const deliveries = Journal.of(run).deliveriesTo(fact.params.node);
+  return deliveries.find(({ message }) => typeOf(message) === "topology")?.message.id;
 }
 
 /** The steps of a missed latency are the route of one value. The marked step ended its longest wait. */

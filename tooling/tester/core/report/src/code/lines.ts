@@ -75,6 +75,10 @@ export function delaysValue({ facts }: ExecutedLine): boolean {
   return facts.some(({ kind }) => kind === "delayed");
 }
 
+export function precedesRegistration({ facts }: ExecutedLine): boolean {
+  return facts.some(({ kind }) => kind === "precedes-registration");
+}
+
 export function printsText(line: ExecutedLine): boolean {
   return line.printsText === true;
 }

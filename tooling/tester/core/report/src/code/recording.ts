@@ -13,11 +13,14 @@ import {
   type Nanoseconds,
   type Run,
   type SendEvent,
+  type SourceFile,
+  type SourceLocation,
   typeOf,
   type Visit,
 } from "@gossip-glomers/trace";
 import { isAboutValue } from "./blame.ts";
 import { type Delay, type Failure, listStepMessages } from "./failure.ts";
+import { findRegistrations } from "./registrations.ts";
 
 /** The second run continues this long after the last cited step, so that handlers can finish. */
 const GRACE: Nanoseconds = 1e9;
@@ -35,17 +38,26 @@ interface RecordingPlan {
   readonly printer: string | undefined;
   readonly lastAttempt: number | undefined;
   readonly healedAt: Nanoseconds | undefined;
+  readonly missingHandler:
+    | { readonly node: string; readonly registrations: readonly SourceLocation[] }
+    | undefined;
   readonly until: Nanoseconds;
 }
 
 /** The failure must have at least one step. */
-export function planRecording(failure: Failure, run: Run, isStorm = false): RecordingPlan {
-  const { steps, subject } = failure;
+export function planRecording(
+  failure: Failure,
+  run: Run,
+  isStorm = false,
+  sources: readonly SourceFile[] = [],
+): RecordingPlan {
+  const { steps, subject, unhandled } = failure;
   const storyEnd = Math.max(...steps.map(({ at, arrives }) => arrives ?? at));
   const until = isStorm ? storyEnd : storyEnd + GRACE;
   const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
   const messages = new Set([...cited, ...listIgnoredRequests(run)]);
   if (failure.lastAttempt !== undefined) messages.add(failure.lastAttempt);
+  if (failure.topology !== undefined) messages.add(failure.topology);
   const wrongSteps = isAboutValue(failure, run)
     ? steps.filter(({ isGuilty, isWrong }) => isGuilty || isWrong)
     : [];
@@ -68,6 +80,10 @@ export function planRecording(failure: Failure, run: Run, isStorm = false): Reco
     printer: steps.find(({ phrase }) => phrase.id === "step-prints")?.node,
     lastAttempt: failure.lastAttempt,
     healedAt: failure.healedAt,
+    missingHandler: unhandled && {
+      node: unhandled.node,
+      registrations: findRegistrations(unhandled.type, sources),
+    },
     until,
   };
 }

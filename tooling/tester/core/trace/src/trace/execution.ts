@@ -265,6 +265,8 @@ export type LineFact =
       readonly from: string;
       readonly nextMessage?: number;
     }
+  /** Start-up was last seen at this line, and was not seen at the given one, which registers a missing handler. */
+  | ({ readonly kind: "precedes-registration" } & SourceLocation)
   | { readonly kind: "late-reply" }
   | { readonly kind: "no-reply" }
   /** Like `no-reply`, but the handler may not have finished. A pending callback might still have replied. */

@@ -33,6 +33,7 @@ import { Origins } from "./origins.ts";
 import { ProcessLog } from "./process-log.ts";
 import { findStops, labelSettlingWrite } from "./resends.ts";
 import { findLongStall, type Wait } from "./stalls.ts";
+import { labelUnreachedRegistration, type MissingHandler } from "./start-up.ts";
 import { labelSuspectTurn } from "./suspect-turns.ts";
 
 /** The tolerance for comparing times, because the recording hooks round them to whole nanoseconds. */
@@ -65,6 +66,7 @@ interface Wanted {
   readonly printer?: string | undefined;
   readonly lastAttempt?: number | undefined;
   readonly healedAt?: Nanoseconds | undefined;
+  readonly missingHandler?: MissingHandler | undefined;
 }
 
 /** The printed form of the key or value involved in a failure. */
@@ -156,6 +158,7 @@ export class Recorder {
    * - stopped the resending after `lastAttempt`, or could have resent it after `healedAt`
    * - interfered with each other, in a way that is linked to the `wrong` messages
    * - wrote the value that a `wrong` message returned
+   * - started a node, but were not seen at the line that registers its `missingHandler`
    * - were the first to run an assertion that always fails
    *
    * For each message in `followed`, we also find which state the handler read before sending. We add the
@@ -170,7 +173,9 @@ export class Recorder {
     }
     const failingLines = new Set<string>();
     const selected = new Set(wait === undefined ? [] : this.#markStall(wait));
-    for (const line of [this.#markDelay(wanted.delay), this.#findPrint(wanted.printer)]) {
+    const startUp =
+      wanted.missingHandler && labelUnreachedRegistration(this.#records.drafts, wanted.missingHandler);
+    for (const line of [this.#markDelay(wanted.delay), this.#findPrint(wanted.printer), startUp]) {
       if (line !== undefined) selected.add(line.draft);
     }
     const origins = new Origins();

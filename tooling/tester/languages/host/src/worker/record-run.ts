@@ -4,6 +4,7 @@ import type { Execution, Nanoseconds, TraceEvent, Visit } from "@gossip-glomers/
 import { printComparedEvents } from "../record/compared-events.ts";
 import type { Delay, FailureSubject, Recorder } from "../record/recorder.ts";
 import type { Wait } from "../record/stalls.ts";
+import type { MissingHandler } from "../record/start-up.ts";
 
 /** Stop recording at these limits, so that the code listing does not delay the report too long. */
 const MAX_RECORDED_LINES = 5_000_000;
@@ -34,6 +35,8 @@ export interface RecordingRequest {
   readonly lastAttempt?: number | undefined;
   /** If set, also record the first time from then on that the timer behind `lastAttempt` fired. */
   readonly healedAt?: Nanoseconds | undefined;
+  /** If set, also record where the node's start-up code stood. */
+  readonly missingHandler?: MissingHandler | undefined;
   /** The replay stops after this time. */
   readonly until: Nanoseconds;
   /** The result of `digestRun` for the first run. */

@@ -182,7 +182,7 @@ func (f *sourceFile) recordStatement(start token.Pos, statement ast.Stmt) {
 		}
 	case *ast.RangeStmt:
 		before.addLine(s.Body.Lbrace, roleNormal)
-		before.addValues(s.X)
+		before.addValues(f.findQuotableCollection(s.X))
 	case *ast.SwitchStmt:
 		before.addLine(s.Body.Lbrace, roleMinor)
 		if s.Init == nil {
@@ -202,6 +202,15 @@ func (f *sourceFile) recordStatement(start token.Pos, statement ast.Stmt) {
 		return
 	}
 	before.insertBefore(start)
+}
+
+// findQuotableCollection returns the map of `links[n.ID()]`, whose entry cannot be shown without repeating the
+// call. Otherwise a loop without iterations would show no value. Any other expression is returned as it is.
+func (f *sourceFile) findQuotableCollection(expr ast.Expr) ast.Expr {
+	if index, ok := unparen(expr).(*ast.IndexExpr); ok && !f.canQuote(index) {
+		return f.findQuotableCollection(index.X)
+	}
+	return expr
 }
 
 // addOldValue adds the state that a statement replaces. A call in the statement might yet make a pointer valid.

@@ -84,7 +84,7 @@ class _Records:
             statement.orelse.insert(0, _run_hook(statement, "__false__", description))
         elif isinstance(statement, LOOPS):
             if not isinstance(statement, ast.While):
-                operands = self._show([statement.iter])
+                operands = self._show([_find_collection(statement.iter)])
             end = 0 if isinstance(statement, ast.For) else statement.end_lineno or 0
             description_of_pass = self._encode(statement, fields._replace(action="pass", open_loop_end=end))
             tests = tuple(access for access, _ in accesses if isinstance(statement, ast.While))
@@ -125,6 +125,18 @@ class _Records:
             if path is not None and path[0] != "constant" and is_brief:
                 shown[name] = path
         return tuple(shown.items())
+
+
+def _find_collection(iterable: ast.expr) -> ast.expr:
+    """Returns `links` for `links.get(node, [])` or `links[node()]`, so that a loop without passes shows a value."""
+    if to_path(iterable) is not None:
+        return iterable
+    if isinstance(iterable, ast.Subscript):
+        return _find_collection(iterable.value)
+    function = iterable.func if isinstance(iterable, ast.Call) else None
+    if isinstance(function, ast.Attribute) and function.attr == "get":
+        return _find_collection(function.value)
+    return iterable
 
 
 def _is_unrecorded(statement: ast.stmt) -> bool:
