@@ -9,10 +9,10 @@ async function listAcceptedSenders(initSender: string, isUnderMaelstrom: boolean
   const server = freshProbe((node) => node.onInit(() => node.sleep(2_000)));
   const accepts = createBacklogFilter(server.node, () => isUnderMaelstrom);
   const init = { type: "init", node_id: "n0", node_ids: ["n0", "n1", "n2"] };
-  expect(accepts({ src: initSender, dest: "n0", body: init })).toBe(true);
+  expect(accepts(initSender, "init")).toBe(true);
   await server.request(initSender, init);
   await server.world.advance(delayMs);
-  return SENDERS.filter((src) => accepts({ src, dest: "n0", body: { type: "read", msg_id: 1 } }));
+  return SENDERS.filter((src) => accepts(src, "read"));
 }
 
 test("right after a restart, a node ignores only the clients that are older than the sender of init", async () => {

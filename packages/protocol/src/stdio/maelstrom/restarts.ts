@@ -9,7 +9,6 @@
  * tell a request's age, so for a moment it ignores every client that is older than the sender of `init`. At worst,
  * that costs a client one timeout.
  */
-import type { Incoming } from "../../message.ts";
 import type { Node } from "../../node/node.ts";
 
 /** How long after `init_ok` the backlog may arrive. It usually takes a few milliseconds. */
@@ -20,13 +19,13 @@ export function isRestart(initSender: string, nodeCount: number): boolean {
 }
 
 /**
- * Returns a filter that must see every incoming message, and rejects the requests of a backlog. Call this function
- * after the node's setup, so that the window opens after all other `onInit` hooks.
+ * Returns a filter that must see the sender and type of every incoming message, and rejects the requests of a backlog.
+ * Call this function after the node's setup, so that the window opens after all other `onInit` hooks.
  */
 export function createBacklogFilter(
   node: Node,
   isUnderMaelstrom: () => boolean,
-): (message: Incoming) => boolean {
+): (src: string, type: unknown) => boolean {
   let initSender = "";
   let isWindowOpen = false;
   node.onInit(() => {
@@ -36,8 +35,8 @@ export function createBacklogFilter(
       isWindowOpen = false;
     });
   });
-  return ({ src, body }) => {
-    if (body.type === "init") initSender = src;
+  return (src, type) => {
+    if (type === "init") initSender = src;
     const mayBeOld = isWindowOpen && parseClientNumber(src) < parseClientNumber(initSender);
     if (mayBeOld)
       node.log.info(`Ignored a request from ${src}, which may have timed out before the restart.`);
