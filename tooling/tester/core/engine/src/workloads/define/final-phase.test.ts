@@ -87,3 +87,19 @@ test("an update that waits is neither repeated nor held against the node", async
   expect(run.history.filter(({ final }) => final).map(({ type }) => type)).toEqual(["invoke", "info"]);
   expect(results).toMatchObject({ "final-phase": { "valid?": true } });
 });
+
+test("a read that hangs for good fails the node, although an update may wait", async () => {
+  function create(): Handlers {
+    let readCount = 0;
+    const get = () => (readCount++ === 0 ? { value: "" } : new Promise<never>(() => {}));
+    return { ...createStore(), get };
+  }
+  const { results } = await runDefined(kv, create, FINAL_PHASE);
+  expect(results).toMatchObject({ "final-phase": { "valid?": false } });
+});
+
+test("a declared error counts as an answer, but fails the node if the model rules it out", async () => {
+  const create = (): Handlers => ({ ...createLock(), acquire: () => PRECONDITION_FAILED });
+  const { valid } = await runDefined(mutex, create, [...FINAL_PHASE, "--availability", "total"]);
+  expect(valid).toBe(false);
+});
