@@ -14,10 +14,14 @@ function read(run: RunBuilder, value: number): void {
   run.reply(call, { type: "read_ok", value }, { type: "ok", value: [7, value] });
 }
 
-function blamesRefusal(run: RunBuilder): boolean {
+function listFactIds(run: RunBuilder): readonly string[] {
   const finding = run.diagnose(checkLinearizableByKey).find(({ kind }) => kind === "not-linearizable");
   expect(finding).toBeDefined();
-  return finding?.story.phrases.because.some(({ id }) => id === "register-failed-update-applied") ?? false;
+  return finding?.story.phrases.because.map(({ id }) => id) ?? [];
+}
+
+function blamesRefusal(run: RunBuilder): boolean {
+  return listFactIds(run).includes("register-failed-update-applied");
 }
 
 test("a refused write is blamed if its value is read, even if no message carried it", () => {
@@ -42,9 +46,10 @@ test("a refused write is not blamed if another key holds its value", () => {
   expect(blamesRefusal(run)).toBe(false);
 });
 
-test("a refused write is not blamed for a cas, which may not have compared anything", () => {
+test("a refused write is named, but not blamed, if a cas finds its value: the cas may not compare", () => {
   const run = new RunBuilder();
   refuseWrite(run, 3);
   run.reply(run.callRegister("n0", { type: "cas", key: 7, from: 3, to: 4 }), { type: "cas_ok" });
+  expect(listFactIds(run)).toContain("register-only-origin-refused");
   expect(blamesRefusal(run)).toBe(false);
 });

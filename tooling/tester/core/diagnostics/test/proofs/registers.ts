@@ -110,6 +110,17 @@ export const REGISTER_PROOFS: Proofs = {
         isConfirmedEarly(raw, call, node),
     ),
 
+  "register-only-origin-refused": ({ node, value }, raw, shown) => {
+    const calls = listCalls(raw);
+    const asksForValue = ({ request: { body } }: RawCall) => JSON.stringify(body.to ?? body.value) === value;
+    const casCalls = calls.filter(({ isOk, request }) => isOk && JSON.stringify(request.body.from) === value);
+    return casCalls.some((cas) => {
+      const [origin, ...rivals] = calls.filter((call) => asksForValue(call) && call.invoked < cas.completed);
+      if (origin === undefined || rivals.length > 0 || !shown.includes(origin.request)) return false;
+      return origin.end.type === "fail" && origin.reply?.src === node;
+    });
+  },
+
   "register-error-is-definite": ({ code }, raw, shown) =>
     listCalls(raw).some(
       ({ end, request, reply }) =>
