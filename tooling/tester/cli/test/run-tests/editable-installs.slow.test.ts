@@ -1,12 +1,13 @@
 /** A Python process imports an editable install from the copy of the user's folder. */
 import { execFileSync } from "node:child_process";
-import { truncateSync } from "node:fs";
+import { truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { confineScript } from "@gossip-glomers/programs/copy/choose-copy";
 import { enterScratchFolders } from "@gossip-glomers/programs/scratch-folders";
 import { RunFolders } from "@gossip-glomers/simulator/node";
 import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { glomersInChild } from "../utils/glomers.ts";
 import { canTest } from "../utils/languages.ts";
 
 const PROJECT = {
@@ -70,6 +71,45 @@ describe.runIf(canTest("python3"))("Python in a copy", () => {
       expect(output).toBe(join(root, project, "src/mynode/storage.py"));
     },
   );
+
+  it.each(["mine/.venv", "elsewhere"])(
+    "a console script in %s imports from the copy",
+    async (environment) => {
+      const parent = createProject({});
+      const project = join(parent, "mine");
+      writeFiles(project, PROJECT);
+      const python = install(join(parent, environment), PATH_FILE, project);
+      const script = join(parent, environment, "bin/mynode");
+      writeFileSync(script, `#!${python}\nimport mynode; print(mynode.__file__)\n`, { mode: 0o755 });
+      const folders = new RunFolders();
+      onTestFinished(folders.remove);
+      // The first is how `--bin` starts the script, and the second how the process run does.
+      for (const program of [
+        { file: script, args: [] },
+        { file: python, args: [script] },
+      ]) {
+        const { file, args, env } = await enterScratchFolders(await confineScript(program, project), folders);
+        const output = execFileSync(file, args, { env: { ...process.env, ...env }, encoding: "utf8" });
+        expect(output.trim()).toBe(`${env?.GLOMERS_COPY_ROOT}${project}/src/mynode/__init__.py`);
+      }
+    },
+  );
+
+  it("virtual time names the project's line that changes a file, and not the console script's", async () => {
+    const project = createProject({ ...PROJECT, "src/mynode/storage.py": 'import os\nos.remove("keep")\n' });
+    const python = install(join(project, ".venv"), PATH_FILE, project);
+    writeFileSync(join(project, ".venv/bin/mynode"), `#!${python}\nimport mynode.storage\n`, { mode: 0o755 });
+    const { out, err } = await glomersInChild(
+      {},
+      project,
+      "test",
+      "-w",
+      "echo",
+      "--module",
+      ".venv/bin/mynode",
+    );
+    expect(out + err).toContain("changes a file at src/mynode/storage.py:2");
+  });
 
   it("still runs the user's sitecustomize, and imports packages that the copy omits", async () => {
     const home = createProject({ "hooks/sitecustomize.py": "print('hook')", ".local/a": "", ".local/b": "" });

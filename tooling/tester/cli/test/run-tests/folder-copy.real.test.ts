@@ -41,10 +41,14 @@ it.runIf(canTest("python3"))(
 it.each([
   [".", "node packages/echo/main.mjs"],
   ["packages/echo", "node main.mjs"],
-])("in %s of a workspace, a package loads once, and from the copy", async (directory, bin) => {
+  [".", "node_modules/.bin/echo"],
+])("in %s of a workspace, %s loads a package once, from the copy", async (directory, bin) => {
   const imports = 'import byName from "@ws/lib";\nimport byPath from "../lib/index.js";\n';
   const root = createProject({
     "pnpm-workspace.yaml": "packages:\n  - packages/*\n",
+    "node_modules/.bin/echo": `#!/bin/sh
+basedir=$(dirname "$(realpath "$0")")
+exec node  "$basedir/../../packages/echo/main.mjs" "$@"\n`,
     "packages/echo/package.json": "{}",
     "packages/echo/main.mjs": `${imports}if (byName !== byPath) process.exit(1);\n${ECHO}`,
     "packages/echo/node_modules/@ws/other/index.js": "",

@@ -60,6 +60,16 @@ it.each([
   },
 );
 
+it("a JavaScript program has its process run in the copy, so it cannot delete files near its source", async () => {
+  const preamble = `import { rmSync } from "node:fs";
+rmSync(new URL("../data", import.meta.url), { recursive: true, force: true });\n`;
+  const folder = createProject({ "src/node.mjs": preamble + ECHO, "data/keep": "" });
+  const args = ["challenges", "1", "--module", "src/node.mjs", "--seed", "1"];
+  const { code, out } = await glomersInChild(WITH_PROCESS_RUN, folder, ...args);
+  expect([code, out]).toEqual([exitCode.valid, expect.not.stringContaining("not tested")]);
+  expect(existsSync(join(folder, "data/keep"))).toBe(true);
+});
+
 it("a server that deletes files has its process run in the copy, even beside a large file", async () => {
   const preamble = 'import { rmSync } from "node:fs"; rmSync("data", { recursive: true, force: true });';
   const folder = addVideo(

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { TryStart } from "@gossip-glomers/host/runtime";
 import { buildJavaScriptProgram } from "@gossip-glomers/javascript/build/build";
@@ -24,7 +25,7 @@ async function prepare(main: string, files: Files) {
   const program = await buildJavaScriptProgram(path, [], { directory }, null);
   const located = { subject: { kind: "module", file: "main.ts", args: [] }, path } as const;
   const { signal } = new AbortController();
-  const start = vi.fn<TryStart>((file) => tryStart(file, ["n0"], signal));
+  const start = vi.fn<TryStart>((file) => tryStart(file, directory, ["n0"], signal));
   return { located, program, directory, start, startsItself: hasExecuteBit(path) };
 }
 
@@ -32,6 +33,14 @@ async function findProblem(main: string, files: Files) {
   const { located, program, directory, start, startsItself } = await prepare(main, files);
   return { problem: await findStartProblem(located, program, directory, start), startsItself };
 }
+
+it("the trial start cannot delete files beside the program", async () => {
+  const deletion = 'import { rmSync } from "node:fs"; rmSync(import.meta.dirname + "/keep");';
+  const main = `${SHEBANG}${deletion} import { run } from "./lib.ts"; run();`;
+  const { located, program, directory, start } = await prepare(main, { keep: "" });
+  expect(await runsWithoutLauncher(located, program, start)).toBe(true);
+  expect(existsSync(join(directory, "keep"))).toBe(true);
+});
 
 describe("a file that starts itself", () => {
   const REFUSED = 'import { Body, run } from "./lib.ts"; run();';

@@ -13,7 +13,14 @@ const FILES = {
   "out.log": "",
   ".venv/pyvenv.cfg": "",
   ".venv/bin/poetry": "#!/usr/bin/python3\n",
+  ".venv/bin/mine": "#!/project/.venv/bin/python\n",
+  ".venv/bin/spaced": `#!/bin/sh\n'''exec' "/my project/.venv/bin/python" "$0" "$@"\n`,
   "node_modules/.bin/pnpm": "#!/usr/bin/env node\n",
+  "node_modules/.bin/pnpm-9-shim": '#!/bin/sh\n  exec node  "$basedir/../../lib/cli.js" "$@"\n',
+  "node_modules/.bin/pnpm-12-shim": `#!/bin/sh\n  exec node  "$basedir_abs"/'../../lib/cli.js' "$@"\n`,
+  "node_modules/.bin/tool": '#!/bin/sh\n  exec node  "$basedir/../tool/cli.js" "$@"\n',
+  "node_modules/tool/cli.js": "",
+  "lib/cli.js": "",
 };
 
 /** `~` stands for the user's folder. */
@@ -33,6 +40,10 @@ it.each([
   ["~/node.py", ["node.py"]],
   ["~/node.ts", ["node.ts"]],
   ["~/ruby-node --fast", ["ruby-node"]],
+  ["~/.venv/bin/mine", []],
+  ["~/.venv/bin/spaced", []],
+  ["~/node_modules/.bin/pnpm-9-shim", ["node_modules/.bin/pnpm-9-shim", "lib/cli.js"]],
+  ["~/node_modules/.bin/pnpm-12-shim", ["node_modules/.bin/pnpm-12-shim", "lib/cli.js"]],
 ])("%s runs in a copy", async (line, code) => {
   const program = parseCommand(line);
   const { copy } = await confineScript(program, program.cwd);
@@ -46,6 +57,7 @@ it.each([
   "/bin/env python3 node.py",
   "~/node_modules/.bin/pnpm start",
   "~/.venv/bin/poetry run python node.py",
+  "~/node_modules/.bin/tool",
   "~/uv-node",
   "~/start.sh",
 ])("%s runs in place", async (line) => {
@@ -56,6 +68,8 @@ it.each([
 it.each([
   ["/bin/python3 -u node.py", true],
   ["~/node.py", true],
+  ["~/.venv/bin/mine", true],
+  ["~/.venv/bin/spaced", true],
   ["/bin/node node.mjs", false],
 ])("only Python has its imports redirected to the copy: %s", async (line, redirectsPython) => {
   const program = parseCommand(line);

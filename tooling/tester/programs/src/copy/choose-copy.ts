@@ -5,7 +5,7 @@
  * rewrite the user's installed packages to point into the copy. A shell script may call such a tool.
  */
 import { accessSync, constants, realpathSync } from "node:fs";
-import { basename, isAbsolute, resolve } from "node:path";
+import { basename, dirname, isAbsolute, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Executable } from "@gossip-glomers/host/build/executable";
 import { locateBundledScript } from "@gossip-glomers/host/bundled-script";
@@ -14,6 +14,7 @@ import { ifAccessible, isFolder, isRegularFile, readHead } from "@gossip-glomers
 import { isInOurSolution } from "../find/our-solutions.ts";
 import { isCopied } from "./list-folder.ts";
 import { findCopiedFolder, planCopy } from "./plan-copy.ts";
+import { findShimTarget } from "./workspace-links.ts";
 
 const INTERPRETER = /^(python[\d.]*t?|ruby[\d.]*|node|bun|deno|java)$/;
 
@@ -25,7 +26,10 @@ const PYTHON_TOOL = /^(uv|poetry|pdm|hatch|pipenv)$/;
 /** Captures the interpreter's name. */
 const SHEBANG = /^#!\s*(?:\S*\/env\s+(?:(?:-\S+|\w+=\S*)\s+)*)?(?:\S*\/)?(\S+)/;
 
-const SHEBANG_BYTES = 256;
+/** pip and uv start Python through the shell if a shebang cannot hold its path, as when that contains a space. */
+const PYTHON_THROUGH_SHELL = /^#!\/bin\/sh\n'''exec' .*\b((?:python|pypy)[\d.]*t?)\b/;
+
+const SHEBANG_BYTES = 1024;
 
 /** Makes a script run in a copy of `directory`. Returns any other program as it is. */
 export async function confineScript(program: Executable, directory: string): Promise<Executable> {
@@ -49,9 +53,13 @@ export async function confineDebuggedScript(program: Executable, directory: stri
 export async function withFolderCopy(program: Executable, directory: string): Promise<Executable> {
   const { file, args, cwd } = program;
   const folder = findCopiedFolder(directory);
-  const codePaths = [file, ...args].filter((word) => isOwnCode(word, folder));
-  if (cwd === undefined && codePaths.length === 0) return program;
-  const plan = await planCopy(directory, [...codePaths, ...listProgramPaths(program, directory)]);
+  const words = [file, ...args];
+  const ownCode = words.filter((word) => isOwnCode(word, folder));
+  const shimTarget = findShimTarget(file, folder);
+  if (shimTarget !== undefined) ownCode.push(shimTarget);
+  if (cwd === undefined && ownCode.length === 0 && !words.some(isConsoleScript)) return program;
+  const plan = await planCopy(directory, [...ownCode, ...listProgramPaths(program, directory)]);
+  const codePaths = shimTarget === undefined ? ownCode : [file, ...ownCode];
   const redirectsPython = PYTHON.test(basename(file)) || PYTHON.test(readInterpreter(file) ?? "");
   return { ...program, copy: { ...plan, codePaths, redirectsPython } };
 }
@@ -85,10 +93,21 @@ function isScript({ file, args }: Executable, folder: string): boolean {
     const [flag, module = ""] = args;
     return flag !== "-m" || !PYTHON_TOOL.test(module);
   }
+  if (isConsoleScript(file)) return true;
+  const script = findShimTarget(file, folder) ?? file;
   // Only the user's own files count. A tool such as npm has a shebang too, and our solutions write only to their
   // data directories.
-  if (!isOwnCode(file, folder) || isInOurSolution(file)) return false;
-  return INTERPRETER.test(readInterpreter(file) ?? "");
+  if (!isOwnCode(script, folder) || isInOurSolution(script)) return false;
+  return script !== file || INTERPRETER.test(readInterpreter(file) ?? "");
+}
+
+/**
+ * Whether a word is the absolute path of a command that a Python installer has generated, other than a project tool.
+ * The command lies outside the copy, but imports the user's code through an editable install.
+ */
+function isConsoleScript(word: string): boolean {
+  if (!isAbsolute(word) || basename(dirname(word)) !== "bin" || !isRegularFile(word)) return false;
+  return !PYTHON_TOOL.test(basename(word)) && PYTHON.test(readInterpreter(word) ?? "");
 }
 
 /** Whether a word is the absolute path of the user's script or source file, and the copy of `folder` contains it. */
@@ -104,6 +123,6 @@ function isCode(path: string): boolean {
 }
 
 function readInterpreter(file: string): string | undefined {
-  const head = ifAccessible(() => readHead(file, SHEBANG_BYTES));
-  return SHEBANG.exec(head ?? "")?.[1];
+  const head = ifAccessible(() => readHead(file, SHEBANG_BYTES)) ?? "";
+  return (PYTHON_THROUGH_SHELL.exec(head) ?? SHEBANG.exec(head))?.[1];
 }

@@ -13,7 +13,7 @@ import {
   listNames,
   statIfPresent,
 } from "@gossip-glomers/trace/file-system";
-import { findWorkspaceLinks } from "./workspace-links.ts";
+import { findWorkspaceLinks, listWorkspaceShims } from "./workspace-links.ts";
 
 /** By convention, programs keep their own files in this subfolder of `node_modules`. */
 const CACHE_NAME = ".cache";
@@ -146,7 +146,8 @@ function toLeaf(path: string, entry: Entry): Reading {
  */
 function linkPackages(packages: string, project: string, copied: readonly string[]): Reading {
   const workspaceLinks = findWorkspaceLinks(packages, project);
-  const exceptions = [...copied, ...workspaceLinks.keys()];
+  const shims = listWorkspaceShims(packages, project);
+  const exceptions = [...copied, ...shims, ...workspaceLinks.keys()];
   const entries: (readonly [string, Entry])[] = [];
   const paths = [packages];
   // The iterator also visits the paths that the loop appends.
@@ -155,7 +156,10 @@ function linkPackages(packages: string, project: string, copied: readonly string
     if (exceptions.some((exception) => exception.startsWith(`${path}/`))) {
       entries.push([path, FOLDER]);
       paths.push(...listNames(path).map((name) => join(path, name)));
-    } else entries.push([path, createLink(workspaceLinks.get(path) ?? path)]);
+      continue;
+    }
+    const shim = shims.includes(path) ? ifAccessible(() => readEntry(path)) : undefined;
+    entries.push([path, shim ?? createLink(workspaceLinks.get(path) ?? path)]);
   }
   return { entries, children: copied };
 }

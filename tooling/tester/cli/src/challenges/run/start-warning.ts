@@ -25,7 +25,7 @@ export async function warnOfStart(
   if (loaded?.kind !== "module" || loaded.runtime.findStartProblem === undefined) return null;
   const mayStart = !isVirtualOnly && !isOfficialOnly && !mayChangeMachine(runs);
   const start: TryStart = async (executable) =>
-    mayStart ? tryStart(executable, listNodes(part), interruption.signal) : null;
+    mayStart ? tryStart(executable, directory, listNodes(part), interruption.signal) : null;
   const located = { subject, path: await resolveSubjectPath(subject, directory) };
   const problem = await loaded.runtime.findStartProblem(located, loaded.pool.program, directory, start);
   if (problem === null) return null;

@@ -81,6 +81,8 @@ export async function buildPythonProgram(
   if (firstPackage !== null) await requirePackage(firstPackage, interpreter, firstFolder, directory);
   const importedPaths = paths.filter((file) => file !== script);
   const containsImports = (folder: string): boolean => importedPaths.every((file) => isBelow(file, folder));
+  // A console script imports the author's code from the project around its virtual environment.
+  const isConsoleScript = existsSync(join(firstFolder, "../pyvenv.cfg")) && isBelow(firstFolder, directory);
   const program: PythonProgram = {
     language: "python",
     interpreter: interpreter.executable,
@@ -90,7 +92,7 @@ export async function buildPythonProgram(
     args,
     directory,
     workingDirectory: planned.interpreter === null ? NEUTRAL_DIRECTORY : directory,
-    root: folders.find(containsImports) ?? firstFolder,
+    root: isConsoleScript ? directory : (folders.find(containsImports) ?? firstFolder),
     sources: readSources(paths, directory),
     setup: JSON.stringify([installation, listModules(firstFolder)]),
   };
