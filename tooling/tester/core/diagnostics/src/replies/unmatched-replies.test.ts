@@ -41,6 +41,11 @@ describe("finds a reply", () => {
     },
   );
 
+  test("to a request whose own type ends in _ok", () => {
+    const request = ["c1", "n0", { type: "is_ok", msg_id: 1 }] as const;
+    expect(findIds(request, ["n0", "c1", { type: "is_ok_ok" }])).toEqual([[0, 1]]);
+  });
+
   test("that goes to the node itself, or to another client", () => {
     expect(findIds(["c1", "n0", echo(1)], ["n0", "n0", echoOk(1)])).toEqual([[0, 1]]);
     expect(findIds(["c1", "n0", echo(1)], ["n0", "c2", echoOk(1)])).toEqual([[0, 1]]);
