@@ -31,6 +31,15 @@ test("a refused write is blamed if its value is read, even if no message carried
   expect(blamesRefusal(run)).toBe(true);
 });
 
+test("a cas that found another value is not blamed, because a faulty read may return its value by chance", () => {
+  const run = new RunBuilder();
+  run.reply(run.callRegister("n0", { type: "write", key: 7, value: 2 }), { type: "write_ok" });
+  const cas = run.callRegister("n0", { type: "cas", key: 7, from: 4, to: 3 });
+  run.reply(cas, { type: "error", code: 22 }, { type: "fail", error: keyword("precondition-failed") });
+  read(run, 3);
+  expect(blamesRefusal(run)).toBe(false);
+});
+
 test("a refused write of 0 is not blamed, because a node may return 0 for a missing key", () => {
   const run = new RunBuilder();
   refuseWrite(run, 0);
