@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { relative } from "node:path";
 import { describe, expect, test } from "vitest";
 import { shellQuote, splitQuotedCommand } from "../run-store/argv.ts";
-import { hideSecrets } from "./hide-secrets.ts";
+import { hideCredentials, hideSecrets } from "./hide-secrets.ts";
 import { listSecrets } from "./list-secrets.ts";
 import { mapPieces, toReference } from "./references.ts";
 
@@ -132,4 +132,12 @@ describe("a printed command", () => {
 test("existing paths and a package's name are not secrets, but a token that starts with a slash is", () => {
   const env = { PATH: `/missing:${tmpdir()}`, npm_package_name: "broadcast", KEY: "/k3+made/up=" };
   expect(listSecrets(env)).toEqual([{ name: "KEY", value: "/k3+made/up=" }]);
+});
+
+test.each([
+  ["COUNTER_KEY=global-counter", "COUNTER_KEY=global-counter"],
+  [`STRIPE_KEY=${LONG}`, `STRIPE_KEY=${toReference("CONFIG_STRIPE_KEY")}`],
+  ["DB_PASS=plain-words", `DB_PASS=${toReference("CONFIG_DB_PASS")}`],
+])("among settings from a file, %s becomes %s", (setting, hidden) => {
+  expect(hideCredentials(["--env", setting], {}, "CONFIG_")).toEqual(["--env", hidden]);
 });

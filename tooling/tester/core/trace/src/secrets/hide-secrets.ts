@@ -53,7 +53,7 @@ export function hideSecrets(
   env: NodeJS.ProcessEnv,
   namePrefix = "",
 ): readonly string[] {
-  const hidden = hideCredentials(referToVariables(args, env), env, namePrefix);
+  const hidden = hideCredentials(referToVariables(args, env), env, namePrefix, isCredentialVariable);
   // A typed credential may also occur in another argument.
   return referToVariables(hidden, env);
 }
@@ -61,15 +61,18 @@ export function hideSecrets(
 /**
  * Like `hideSecrets`, but hides only the values that the arguments themselves mark as credentials: by the name of a
  * variable or a flag, or as the password of a URL.
+ *
+ * @param isCredential - judges a variable. By default, as for a flag, `COUNTER_KEY=total-count` is no credential.
  */
 export function hideCredentials(
   args: readonly string[],
   env: NodeJS.ProcessEnv,
   namePrefix: string,
+  isCredential: (name: string, value: string) => boolean = isCredentialFlag,
 ): readonly string[] {
   function hideValue(value: string, name: string): string {
-    const isCredential = isShellName(name) && CREDENTIAL_NAME.test(name) && mayBeSecret(value);
-    return isCredential && !EXPANSION.test(value) ? defineVariable(env, namePrefix + name, value) : value;
+    const isHidden = isShellName(name) && isCredential(name, value) && !EXPANSION.test(value);
+    return isHidden ? defineVariable(env, namePrefix + name, value) : value;
   }
 
   function hideFlagValue(value: string, flag: string): string {
@@ -91,6 +94,10 @@ export function hideCredentials(
       .replace(ASSIGNED_VALUE, hideValue)
       .replace(URL_PASSWORD, hidePassword),
   );
+}
+
+function isCredentialVariable(name: string, value: string): boolean {
+  return CREDENTIAL_NAME.test(name) && mayBeSecret(value);
 }
 
 /** If a flag's name only resembles a credential's, as `--stripe-key` does, its value decides. */

@@ -30,6 +30,8 @@ test.each([
   ["a constant from the source", '"committed_offsets_v2"'],
   ["numbers", "[1736484886123456789, -2.220446049250313e-16, 1, …25 more]"],
   ["an ID made of a node and a time", '"n0-1736484886123456"'],
+  ["a key made of a node, a client and a number", '"n0-c4-1940257729648"'],
+  ["a path with a node's name", '"data/n0/state.json"'],
   ["hyphenated words", '"temporarily-unavailable"'],
   ["the names of types", 'ConnectionRefusedError("refused"), UnmarshalTypeError{Offset:12}'],
   [

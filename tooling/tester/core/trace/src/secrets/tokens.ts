@@ -15,6 +15,9 @@ const WORD = /\\(?:u\w{4}|x\w{2}|\w)|([\w!#%&*+./?@^|~-]+)/g;
 /** The characters that follow the name of a type or a field in a printed value. */
 const AFTER_NAME = /[({:=]/;
 
+/** Matches the name of a node or a client, from which nodes build keys and paths, such as `data/n0/state.json`. */
+const ADDRESS = /\b[nc]\d+\b/g;
+
 const LONG_LETTER_RUN = new RegExp(`[a-z]{${MIN_DISTINCTIVE_LENGTH}}`, "i");
 
 /** Whether a text contains a token. */
@@ -51,8 +54,9 @@ function isToken(word: string, following: string): boolean {
   // A truncated word may have had any length. Python puts the ellipsis of its bytes after the quote.
   const isTruncated = /^["']?…/.test(following);
   if (word.length < MIN_DISTINCTIVE_LENGTH && !isTruncated) return false;
-  // Require two letters, because a number such as `1.5e+21` has one, and so does an ID such as `n0-17`.
-  if (/\d/.test(word) && /[a-z].*[a-z]/i.test(word)) return true;
+  // Require two letters, because a number such as `1.5e+21` has one.
+  const rest = word.replaceAll(ADDRESS, "");
+  if (/\d/.test(rest) && /[a-z].*[a-z]/i.test(rest)) return true;
   return LONG_LETTER_RUN.test(word) && !AFTER_NAME.test(following.charAt(0));
 }
 
