@@ -72,6 +72,14 @@ describe.runIf(canTest("python3"))("Python in a copy", () => {
     },
   );
 
+  it("imports from a ZIP file that the program names by its original path", async () => {
+    const project = createProject({ "dep.py": "NAME = 'zipped'" });
+    execFileSync("python3", ["-m", "zipfile", "-c", "deps.zip", "dep.py"], { cwd: project });
+    const python = install(join(project, ".venv"), {}, project);
+    const code = `import sys; sys.path.insert(0, ${JSON.stringify(join(project, "deps.zip"))}); import dep; print(dep.NAME)`;
+    expect((await runInCopy(python, project, code)).output).toBe("zipped");
+  });
+
   it.each(["mine/.venv", "elsewhere"])(
     "a console script in %s imports from the copy",
     async (environment) => {

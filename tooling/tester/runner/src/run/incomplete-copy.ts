@@ -11,7 +11,7 @@ import { bodyField } from "@gossip-glomers/trace";
 const CRASH = 13;
 
 const WAYS_OUT =
-  "Move what is left out to another place, or run from a smaller folder. " +
+  "Move what is left out to another place, or give the program a smaller folder of its own. " +
   "If the nodes need a subfolder that you move, leave a symbolic link to it.";
 
 const WAY_OUT_FOR_PROCESSES =

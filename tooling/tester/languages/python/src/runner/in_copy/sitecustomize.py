@@ -43,7 +43,8 @@ def redirect_spec(spec: ModuleSpec | None) -> ModuleSpec | None:
     if spec is None or spec.origin is None or not spec.has_location:
         return spec
     origin = find_copy(spec.origin)
-    if origin == spec.origin:
+    # A module in a ZIP file has no file of its own, and needs its loader.
+    if origin == spec.origin or not os.path.isfile(spec.origin):
         return spec
     from importlib.util import spec_from_file_location
 
