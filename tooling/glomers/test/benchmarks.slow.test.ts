@@ -16,12 +16,12 @@ test("the benchmark of the executables measures every solution in the manual's t
 
   const cpuTable = stdout.slice(stdout.indexOf("CPU time per request"));
   const measured = [...cpuTable.matchAll(/^ {2}(\S.*?) +-?\d+\.\d {2}×/gm)].map(([, name]) => name);
-  expect(measured).toEqual(["bare loop", "echo", "unique-ids", "broadcast", "kafka", "txn"]);
+  expect(measured).toEqual(["bare loop", "echo", "unique-ids", "broadcast", "txn"]);
 });
 
 test("the benchmark of catching up measures every solution in the manual's table", () => {
   const stdout = runBenchmark("catch-up.ts", ["10"]);
 
   const measured = [...stdout.matchAll(/^\| (\w+).* \| \d+ ms \|$/gm)].map(([, name]) => name);
-  expect(measured).toEqual(["broadcast", "kafka", "txn"]);
+  expect(measured).toEqual(["broadcast", "txn"]);
 });

@@ -1,7 +1,7 @@
 /** A script runs in a copy of the user's folder, which is gone afterwards. */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { exitCode } from "../../src/terminal/exit-code.ts";
@@ -55,7 +55,10 @@ exec node  "$basedir/../../packages/echo/main.mjs" "$@"\n`,
     "packages/lib/index.js": 'require("node:fs").rmSync(__dirname + "/keep", { force: true });',
     "packages/lib/keep": "",
   });
-  symlinkSync("../../../lib", join(root, "packages/echo/node_modules/@ws/lib"));
+  symlinkSync(
+    relative("packages/echo/node_modules/@ws", "packages/lib"),
+    join(root, "packages/echo/node_modules/@ws/lib"),
+  );
   expect((await testEcho(join(root, directory), bin)).code).toBe(exitCode.valid);
   expect(existsSync(join(root, "packages/lib/keep"))).toBe(true);
 });

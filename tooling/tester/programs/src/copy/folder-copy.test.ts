@@ -12,7 +12,7 @@ import {
   truncateSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { takeCopy } from "./folder-copy.ts";
@@ -219,7 +219,7 @@ it("leads a workspace's links into the copy, and links to its other packages", a
     "node_modules/lib": "../packages/lib",
     "node_modules/@ws/lib": "../../packages/lib",
     "node_modules/absolute": join(user.folder, "packages/lib"),
-    "packages/echo/node_modules/@ws/lib": "../../../lib",
+    "packages/echo/node_modules/@ws/lib": relative("packages/echo/node_modules/@ws", "packages/lib"),
     "node_modules/self": "..",
     "node_modules/.bin/cli": "../@ws/lib/cli.js",
   };
