@@ -52,11 +52,9 @@ export function inspectFinalReads(
   }
 
   return (call) => {
-    for (const read of listSteps(call.completion, "read")) {
-      const omission = inspectRead(call, read);
-      if (omission !== undefined) return omission;
-    }
-    return undefined;
+    const omissions = listSteps(call.completion, "read").flatMap((read) => inspectRead(call, read) ?? []);
+    // Prefer an empty key, which takes one write to explain. A lost write takes two.
+    return omissions.find(({ kind }) => kind === "unread-write") ?? omissions[0];
   };
 }
 
