@@ -1,5 +1,5 @@
 /** Performs the jobs of `worker-jobs.ts` in a worker thread. */
-import { connectWorkload, type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
+import { connectWorkload, type Invariants, judgeSimulation, type Workload } from "@gossip-glomers/engine";
 import { type JobContext, type SimulatedRun, serveJobs } from "@gossip-glomers/host/worker/serve-jobs";
 import type { RunEnd } from "@gossip-glomers/host/worker/worker-protocol";
 import type { Progress } from "@gossip-glomers/simulator";
@@ -50,7 +50,7 @@ function judge(
   { workload }: Context,
   invariants: Invariants | null = null,
 ) {
-  return judgeRecording({ options: run.options, seed: run.seed, workload, invariants, mayShareState }, run);
+  return judgeSimulation({ options: run.options, seed: run.seed, workload, invariants, mayShareState }, run);
 }
 
 async function performRun(job: RunJob, context: Context): Promise<Result> {

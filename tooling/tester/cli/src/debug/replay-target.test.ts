@@ -58,17 +58,17 @@ test("for a lost value, the node stops before the write and before the read", ()
 });
 
 test("the receiver of a service's error is blamed, not the service", () => {
-  expect(findBlamedNode([finding({ node: "lin-kv", to: "n1", isGuilty: true })], nodes)).toBe("n1");
+  expect(findBlamedNode([finding({ node: "lin-kv", to: "n1", isRootCause: true })], nodes)).toBe("n1");
 });
 
 test("a node that mishandles a correct message is blamed, not its sender", () => {
-  const told = { node: "n1", to: "n0", arrives: 1, isGuilty: true };
+  const told = { node: "n1", to: "n0", arrives: 1, isRootCause: true };
   expect(findBlamedNode([{ ...finding(told), node: "n0" }], nodes)).toBe("n0");
   expect(findBlamedNode([finding(told)], nodes)).toBe("n1");
 });
 
 test("the node that the reason names is blamed, not the one whose reply shows the effect", () => {
-  const { story, ...rest } = finding({ role: "answer", node: "n1", isWrong: true, isGuilty: true });
+  const { story, ...rest } = finding({ role: "answer", node: "n1", isWrong: true, isRootCause: true });
   const because = [{ id: "logged-nothing-then", params: { node: "n0" } }] as const;
   const explained = { ...rest, story: { ...story, phrases: { ...story.phrases, because } } };
   expect(findBlamedNode([explained], nodes)).toBe("n0");
@@ -76,19 +76,19 @@ test("the node that the reason names is blamed, not the one whose reply shows th
 
 test("a message that the network lost is not called a mistake", () => {
   const gossip = run(["c0 > n0", init], ["n0 > n1", { type: "gossip", message: 0 }]);
-  const story = [finding({ role: "lost", node: "n0", to: "n1", message: 1, isGuilty: true })];
+  const story = [finding({ role: "lost", node: "n0", to: "n1", message: 1, isRootCause: true })];
   const { transcript, wrongOutput } = findReplayTarget("n0", gossip, story);
   expect([transcript.length, wrongOutput]).toEqual([2, null]);
 });
 
 test("among a finding's cases, the one that blames the node is chosen", () => {
-  const { story, ...rest } = finding({ node: "n1", message: 9, isGuilty: true });
+  const { story, ...rest } = finding({ node: "n1", message: 9, isRootCause: true });
   const other = {
     label: "",
     phrases: { label: phrase, headline: phrase, because: [] },
     headline: "At n0, too.",
     because: "",
-    steps: finding({ node: "n0", isGuilty: true }).story.steps,
+    steps: finding({ node: "n0", isRootCause: true }).story.steps,
   };
   const many = { ...rest, story: { ...story, others: [other] } };
   expect(findFindingFor("n0", [many], nodes)?.story.headline).toBe("At n0, too.");
@@ -96,7 +96,7 @@ test("among a finding's cases, the one that blames the node is chosen", () => {
 });
 
 test("for an omission, the node stops before the value that it should have forwarded", () => {
-  const story = [finding({ node: "n0", message: 2 }, { role: "silence", node: "n0", isGuilty: true })];
+  const story = [finding({ node: "n0", message: 2 }, { role: "silence", node: "n0", isRootCause: true })];
   const { stopPoints, wrongOutput } = findReplayTarget("n0", events, story);
   expect([stopPoints.map(({ message }) => message.id), wrongOutput?.id]).toEqual([[2], undefined]);
 });
@@ -104,7 +104,9 @@ test("for an omission, the node stops before the value that it should have forwa
 test("before a crash, the node stops at the message that the finding cites, not at the last one", () => {
   const fault = { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] } as const;
   const crashed = [...events, { kind: "fault", at: 9, node: "n0", fault } as const];
-  const story = [finding({ node: "n0", message: 5 }, { role: "killed", node: "n0", at: 9, isGuilty: true })];
+  const story = [
+    finding({ node: "n0", message: 5 }, { role: "killed", node: "n0", at: 9, isRootCause: true }),
+  ];
   const { stopPoints, wrongOutput } = findReplayTarget("n0", crashed, story);
   expect([stopPoints.map(({ message }) => message.id), wrongOutput?.body]).toEqual([
     [5],
@@ -118,7 +120,7 @@ test("a restarted node is replayed from its last start", () => {
       "id" in event ? { ...event, id: event.id + (index < events.length ? 0 : 100) } : event,
   );
   const { transcript } = findReplayTarget("n0", twice, [
-    finding({ node: "n0", message: 101, isGuilty: true }),
+    finding({ node: "n0", message: 101, isRootCause: true }),
   ]);
   expect(transcript.length).toBe(2);
 });

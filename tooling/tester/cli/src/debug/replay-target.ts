@@ -2,7 +2,7 @@
  * Finds the part of a node's transcript to replay, and the messages to stop before.
  *
  * We derive both from the first finding's explanation. Its steps cite messages by id, so new kinds of
- * findings need no change here. A step has `isGuilty` if it is the root cause, and `isWrong` if it is an
+ * findings need no change here. A step has `isRootCause` if it is the root cause, and `isWrong` if it is an
  * incorrect reply to a client. The *focus* is the transcript line closest to the mistake.
  *
  * For example, in this transcript the read loses the value 7:
@@ -91,13 +91,13 @@ function findCitedLines(transcript: readonly TranscriptLine[], steps: readonly S
 
 /** Orders the steps: the root cause, the wrong replies, then the rest. A step may appear twice. */
 function sortByRelevance(steps: readonly StoryStep[]): readonly StoryStep[] {
-  const guilty = steps.find(({ isGuilty }) => isGuilty === true);
+  const rootCause = steps.find(({ isRootCause }) => isRootCause === true);
   const wrong = steps.filter(({ isWrong }) => isWrong === true);
-  if (guilty === undefined) return [...wrong, ...steps];
+  if (rootCause === undefined) return [...wrong, ...steps];
   // If the root cause is something that the node failed to do, its step cites no message. The preceding steps
   // are then the best evidence.
-  const leadUp = steps.slice(0, steps.indexOf(guilty)).toReversed();
-  return [guilty, ...wrong, ...leadUp, ...steps];
+  const leadUp = steps.slice(0, steps.indexOf(rootCause)).toReversed();
+  return [rootCause, ...wrong, ...leadUp, ...steps];
 }
 
 /**
@@ -133,7 +133,7 @@ function findLastLine(
 }
 
 /**
- * Returns the last replayed line if it is a wrong reply or a protocol violation. Ignores `isGuilty`, because
+ * Returns the last replayed line if it is a wrong reply or a protocol violation. Ignores `isRootCause`, because
  * the root-cause step may cite a correct message. For example, the network lost the message, and the node's
  * mistake was not to retry.
  */

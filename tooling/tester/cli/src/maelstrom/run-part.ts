@@ -9,11 +9,11 @@ import {
   decide,
   type Evidence,
   examineLoad,
-  excuseStart,
+  findWaitDuringStart,
   getFirstConditions,
   type Part,
   PROBLEMS_BY_STATUS,
-  readSigns,
+  readFacts,
   type Settlement,
 } from "@gossip-glomers/challenges";
 import { type MachineLoad, toStatus } from "@gossip-glomers/engine";
@@ -84,10 +84,10 @@ export async function runPartOnMaelstrom(
     const isComplete = runFolder !== undefined && interruption.cause === null;
     const rechecked = isComplete ? recheck(runFolder, readSettings(getTestArguments(part))) : null;
     const evidence = examineResult(part, result, rechecked);
-    const signs = { ...readSigns(part, evidence), hasOverlapped: overlapsWith === "other parts" };
+    const facts = { ...readFacts(part, evidence), hasOverlapped: overlapsWith === "other parts" };
     return {
       conditions,
-      signs,
+      facts,
       result,
       rechecked,
       evidence,
@@ -136,16 +136,16 @@ function warnOfEarlierFailures(part: Part, { counted, replaced }: Settlement<Mae
     cause,
     keep: () => failed.store,
   }));
-  return keepUnrepeated(failures, counted.signs.hasFailed ? describeShortfall(part, counted.evidence) : null);
+  return keepUnrepeated(failures, counted.facts.hasFailed ? describeShortfall(part, counted.evidence) : null);
 }
 
 function describeAttempt(
   part: Part,
-  { counted: { result, rechecked, evidence, store }, interference }: Settlement<MaelstromAttempt>,
+  { counted: { result, rechecked, evidence, store }, environmentProblem }: Settlement<MaelstromAttempt>,
   outputFile: string,
   { directory, output }: Context,
 ): DecidedPart {
-  const verdict = decide(part, [{ ...evidence, interference }]);
+  const verdict = decide(part, [{ ...evidence, environmentProblem }]);
   const decided = { kind: "decided", verdict, falseStart: null } as const;
   const report = { ...EMPTY_REPORT, status: evidence.status, store };
   if (verdict.outcome === "passed") {
@@ -166,7 +166,7 @@ function describeAttempt(
  * run, such as a missing gnuplot.
  */
 function examineFailure(rechecked: Recheck, machineLoad: MachineLoad): Partial<Evidence> {
-  if (rechecked.crash?.kind === "init-failed") return { excusingWait: excuseStart(machineLoad) };
+  if (rechecked.crash?.kind === "init-failed") return { cpuWait: findWaitDuringStart(machineLoad) };
   if (rechecked.crash !== null || rechecked.kind === "unchecked") return {};
   if (rechecked.run.isAborted || rechecked.run.valid === true) return {};
   return examineLoad(machineLoad, rechecked.run);

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import type { Program } from "@gossip-glomers/programs/program";
 import { failureCause, nameFailure } from "@gossip-glomers/runner/run/cause";
-import { describeRealModulesCaveat, isExcused } from "@gossip-glomers/runner/run/real-modules";
+import { describeRealModulesCaveat, isVerdictWithheld } from "@gossip-glomers/runner/run/real-modules";
 import type { StoredRun } from "@gossip-glomers/runner/run/run-and-store";
 import { chooseBudget } from "@gossip-glomers/runner/shrink/budget";
 import { getRun } from "@gossip-glomers/runner/shrink/extract-script";
@@ -75,7 +75,7 @@ export async function sweepAndReport(
   const budget = chooseBudget(code.subject, options.budgetSeconds, results.firstFailures.size);
   for (const [cause, failure] of results.firstFailures) {
     if (interruption.cause !== null || budget.ms === 0) break;
-    if (isExcused(failure)) continue;
+    if (isVerdictWithheld(failure)) continue;
     // A run that crashed in its setup has nothing to shrink.
     if (failure.outcome.kind === "crashed" && getRun(failure.outcome).history.length === 0) continue;
     output.print("");

@@ -18,7 +18,7 @@ import {
 } from "@gossip-glomers/report/terminal";
 import { saveSendingFiles } from "@gossip-glomers/runner/explain/save-code";
 import { failureCause } from "@gossip-glomers/runner/run/cause";
-import { isExcused } from "@gossip-glomers/runner/run/real-modules";
+import { isVerdictWithheld } from "@gossip-glomers/runner/run/real-modules";
 import { storeRun } from "@gossip-glomers/runner/run/run-and-store";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 import { readRecordedCode } from "@gossip-glomers/runner/store/code-file";
@@ -112,7 +112,7 @@ function describeSeed(result: CompletedRun, folder: string | null): string {
 
 /** `shrink` needs a module, and a run that is invalid. A run with scripted operations is small already. */
 function canShrink(run: CompletedRun): boolean {
-  if (isExcused(run)) return false;
+  if (isVerdictWithheld(run)) return false;
   const { subject, options, outcome } = run;
   const hasStarted = outcome.events.some(({ kind }) => kind === "op");
   const isRandom = !hasOperations(options.script);

@@ -53,7 +53,7 @@ it.each<[language: "js" | "ts", extension: string]>([
   ["ts", "ts"],
   ...includeIfNightly<["js", string]>(["js", "mjs"]),
 ])(
-  "the library in %s calls the services in virtual time, for the author's lines",
+  "the library in %s calls the services in virtual time, for the user's lines",
   async (language, extension) => {
     const folder = await runNew(directory, `${language}-counter`, language, "g-counter");
     const source = readFileSync(fixture("cas-counter.mjs"), "utf8");

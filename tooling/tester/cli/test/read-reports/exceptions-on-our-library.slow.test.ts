@@ -101,7 +101,7 @@ describe.each(["server.mjs", ...includeIfNightly("bin.mjs")])("as %s", (form) =>
     });
   });
 
-  test("an exception in a run that passes is one warning, and the log has only the author's frames", async () => {
+  test("an exception in a run that passes is one warning, and the log has only the user's frames", async () => {
     const broadcast = "seen.add(message); if (message === 1) seen.push(message);";
     const { project, code } = await run({ broadcast }, 1);
     expect(code).toBe(exitCode.valid);

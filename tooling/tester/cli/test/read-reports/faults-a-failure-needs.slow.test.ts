@@ -11,7 +11,7 @@ const createDirectory = useTempDirectories();
 
 const LOST_MESSAGE = toPattern("▶", phrase("step-but-lost", { step: ANY_PHRASE }));
 
-const findGuiltyStep = (out: string): string => /^▶ .*/m.exec(out)?.[0] ?? "";
+const findRootCauseStep = (out: string): string => /^▶ .*/m.exec(out)?.[0] ?? "";
 
 async function testScript(workload: string, module: string, ...script: readonly string[]) {
   const { path } = createDirectory();
@@ -26,13 +26,13 @@ test("names the one fault that the failure needs, also when the run is checked a
   const needed = { faults: ["loss"] } as const;
   const result = toPattern(phrase("passes-without-faults", needed), phrase("faults-unofficial", needed));
   expect(out).toMatch(result);
-  expect(findGuiltyStep(out)).toMatch(LOST_MESSAGE);
+  expect(findRootCauseStep(out)).toMatch(LOST_MESSAGE);
   expect((await glomers(path, "check", "store/latest")).out).toMatch(result);
 });
 
 test("does not call a partition unofficial, nor repeat that it is the cause", async () => {
   const { out } = await testScript("broadcast", "send-once.mjs", "0-2s cut n0", "1s n0 broadcast 1");
-  expect(findGuiltyStep(out)).toMatch(LOST_MESSAGE);
+  expect(findRootCauseStep(out)).toMatch(LOST_MESSAGE);
   expect(out).not.toMatch(toPattern(phrase("passes-without-faults", { faults: [] })));
   expect(out).not.toMatch(toPattern(phrase("passes-without-faults", { faults: ["partition"] })));
   expect(out).not.toMatch(toPattern(phrase("faults-unofficial", { faults: ["partition"] })));

@@ -49,7 +49,7 @@ test.each([
 ])("the request of %s is marked, and its line is listed", async (mistake) => {
   const { out, findings } = await runMistake(mistake);
   expectShown(out, findings, "call-error-uncaught");
-  const marked = findings[0]?.story.steps.filter(({ isGuilty }) => isGuilty);
+  const marked = findings[0]?.story.steps.filter(({ isRootCause }) => isRootCause);
   expect(marked).toMatchObject([{ source: { line: MISTAKE_LINE } }]);
   expect(out).not.toContain("read_ok");
 });

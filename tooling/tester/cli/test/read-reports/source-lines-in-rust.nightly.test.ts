@@ -28,7 +28,7 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
     return { code, text: out.replace(/\s+/g, " ") };
   }
 
-  it("names the author's call of the library, and no line for a reply that a handler returns", async () => {
+  it("names the user's call of the library, and no line for a reply that a handler returns", async () => {
     const { text } = await challenge("4");
     expect(text).toContain(basename(locate("cas", sources)));
     expect(text).not.toContain("lib.rs");

@@ -250,7 +250,7 @@ describe("a failure in real time that no repeat would show", () => {
     );
     const executed = await runBrokenOnce("", file);
     expect(executed.map(({ evidence }) => evidence)).toMatchObject([
-      { run: "smoke", problem: "invalid", hasFallenSilent: true, interference: null },
+      { run: "smoke", problem: "invalid", hasFallenSilent: true, environmentProblem: null },
     ]);
   });
 

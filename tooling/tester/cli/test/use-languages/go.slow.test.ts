@@ -193,7 +193,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
   });
 
   test(
-    "is reported with the author's line after a panic, and its trace has no absolute path",
+    "is reported with the user's line after a panic, and its trace has no absolute path",
     async () => {
       const directory = createDirectory();
       const { code, out } = await glomers(directory.path, "test", ...TEST, "--", "panic");

@@ -383,7 +383,7 @@ describe("Node's API", () => {
     expect((await runEcho(directory, "src/main.cjs")).logs).toEqual(["found"]);
   });
 
-  it("an uncaught error ends the node, and names the author's line", async () => {
+  it("an uncaught error ends the node, and names the user's line", async () => {
     const { code, out } = await runEcho(writeFiles({ "main.mjs": echoNode("", "null.x;") }), "main.mjs");
     const place = phrase("raised-at", { node: ANY_WORD, file: "main.mjs", line: 2 });
     expect([code, out]).toEqual([255, expect.stringMatching(toPattern('"TypeError', place))]);
@@ -526,7 +526,7 @@ describe("commands", () => {
     return directory;
   }
 
-  it("explore finds the lost message of a template, and the report names the author's lines", async () => {
+  it("explore finds the lost message of a template, and the report names the user's lines", async () => {
     const { path } = await createBroadcastNode("js");
     const { code, out } = await glomers(path, "explore", "-w", "broadcast", "--module", "node");
     expect(code).toBe(1);

@@ -72,7 +72,7 @@ export async function runExtraTestsOnly(
   const plan = planRuns(part, { isRealTime }).filter(({ kind }) => kind === "extra");
   const executed = await execute(part, plan, executor, { isRealTime });
   return executed.map(({ run, evidence }) => {
-    const verdict = evidence.problem === null ? (evidence.excuse ?? "passed") : "failed";
+    const verdict = evidence.problem === null ? (evidence.inconclusiveReason ?? "passed") : "failed";
     return { run, evidence, verdict };
   });
 }

@@ -40,7 +40,7 @@ export function testCrashes(crashes: Readonly<Record<string, Crash>>): void {
 
   describe.concurrent.each(Object.entries(crashes))("%s", (_, crash) => {
     it.skipIf(!isInstalled(crash.needs))(
-      "names the author's line and keeps the message, in the terminal and in --json",
+      "names the user's line and keeps the message, in the terminal and in --json",
       async ({ expect }) => {
         const folder = await buildCrashingNode(createDirectory().path, crash);
         const [file = "", source = ""] = Object.entries(crash.files)[0] ?? [];

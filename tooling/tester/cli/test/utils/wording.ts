@@ -4,6 +4,7 @@
  */
 import { type Finding, type Phrase, type PhraseId, render } from "@gossip-glomers/diagnostics";
 import { toPattern } from "@gossip-glomers/diagnostics/testing";
+import { decodeFinding } from "@gossip-glomers/engine/stored";
 import { expect } from "vitest";
 import { VERDICT_LABELS } from "../../src/challenges/print/render-verdicts.ts";
 import { glomers } from "./glomers.ts";
@@ -20,7 +21,7 @@ export {
 
 /** Returns the findings of a stored run, as `check --json` prints them. */
 export async function readFindings(directory: string, run = "store/latest"): Promise<readonly Finding[]> {
-  return JSON.parse((await glomers(directory, "check", run, "--json")).out).findings;
+  return JSON.parse((await glomers(directory, "check", run, "--json")).out).findings.map(decodeFinding);
 }
 
 /** Recursively finds the phrases with this id. Skips a finding's additional cases (`others`). */

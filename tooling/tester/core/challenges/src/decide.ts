@@ -3,12 +3,12 @@
  * Maelstrom.
  *
  * A challenge passes if no run has a problem, and the official test meets every limit. Otherwise it fails,
- * unless the retry rules (`attempts/table.ts`) found interference from the test environment.
+ * unless the retry rules (`attempts/table.ts`) found a problem in the test environment.
  *
  * The process run rechecks a virtual-time pass with real processes, and counts like any other run. Only if we
  * cannot run the program as a process does the challenge pass without it, marked as unconfirmed.
  */
-import type { Interference } from "./attempts/attempt.ts";
+import type { EnvironmentProblem } from "./attempts/attempt.ts";
 import { findCondition, findMissedCondition, listRequirements, type Part } from "./challenges.ts";
 import { type CloseFigure, findCloseFigures } from "./close-figures.ts";
 import type { Condition } from "./conditions.ts";
@@ -46,9 +46,9 @@ export interface Verdict extends Pick<Grade, "shortfalls" | "missed"> {
   /** The figures that could make Maelstrom give the other verdict. */
   readonly closeFigures: readonly CloseFigure[];
   /** Why the challenge is not judged, or null. */
-  readonly interference: Interference | null;
+  readonly environmentProblem: EnvironmentProblem | null;
   /** Why the program could not be tested as a process. */
-  readonly unconfirmed?: Interference;
+  readonly unconfirmed?: EnvironmentProblem;
 }
 
 /** Returns the next run to make, or null once the evidence is enough to decide. */
@@ -94,7 +94,7 @@ function isBinding({ run }: Evidence): boolean {
 /** @param allEvidence - the results of all runs that `findNextRun` requested */
 export function decide(part: Part, allEvidence: readonly Evidence[]): Verdict {
   const evidence = allEvidence.filter(isBinding);
-  const unconfirmed = evidence.find(({ run }) => run === "process")?.interference;
+  const unconfirmed = evidence.find(({ run }) => run === "process")?.environmentProblem;
   if (unconfirmed?.cause === "obstacle") {
     const inVirtualTime = evidence.filter(({ run }) => run !== "process");
     return { ...decide(part, inVirtualTime), unconfirmed };
@@ -121,21 +121,21 @@ export function decide(part: Part, allEvidence: readonly Evidence[]): Verdict {
     closeFigures: isDecidedByFigures ? findCloseFigures(part, new Map(shown.metrics)) : [],
   };
   if (facts.shortfalls.length > 0) {
-    const { interference = null } = shown;
-    if (interference !== null) return { ...facts, outcome: "not judged", interference };
+    const { environmentProblem = null } = shown;
+    if (environmentProblem !== null) return { ...facts, outcome: "not judged", environmentProblem };
     const condition =
       failed === undefined ? findMissedCondition(facts.missed) : findCondition(part, failed.check);
-    return { ...facts, outcome: "failed", condition, interference };
+    return { ...facts, outcome: "failed", condition, environmentProblem };
   }
 
-  // Every run passed and met its limits. The only interference that such a run can have is a late reply.
-  const interference = evidence.find((run) => run.interference)?.interference;
-  if (interference) {
+  // Every run passed and met its limits. The only environment problem that such a run can have is a late reply.
+  const environmentProblem = evidence.find((run) => run.environmentProblem)?.environmentProblem;
+  if (environmentProblem) {
     const shortfalls = ["a late reply"];
-    return { ...facts, outcome: "not judged", shortfalls, screenShortfalls: shortfalls, interference };
+    return { ...facts, outcome: "not judged", shortfalls, screenShortfalls: shortfalls, environmentProblem };
   }
   const narrowPass = findNarrowPass(part, new Map(facts.metrics));
-  return { ...facts, outcome: "passed", narrowPass, interference: null };
+  return { ...facts, outcome: "passed", narrowPass, environmentProblem: null };
 }
 
 /**

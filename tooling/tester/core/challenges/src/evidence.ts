@@ -4,14 +4,14 @@ import type { JudgedRun, TestOptions, UnexplainedOutcome } from "@gossip-glomers
 import { describeSuspension, getStatus, hasFailed, type Status } from "@gossip-glomers/engine/data";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import { isService, type MachineLoad, type TraceEvent } from "@gossip-glomers/trace";
-import type { Interference } from "./attempts/attempt.ts";
+import type { EnvironmentProblem } from "./attempts/attempt.ts";
 import { hasDemand, listRequirements, type Part } from "./challenges.ts";
 import type { Check } from "./conditions.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
 import { findFailedCheck, hasEndedInStorm } from "./failed-check.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
 import { type ExtraTestVerdict, judgeExtraTest } from "./judge-extra-test.ts";
-import { examineLoad, excuseStart, type LoadEvidence } from "./machine-load.ts";
+import { examineLoad, findWaitDuringStart, type LoadEvidence } from "./machine-load.ts";
 import { exceedsBudget } from "./message-budget.ts";
 import {
   collectRunMetrics,
@@ -56,7 +56,7 @@ export interface Evidence extends LoadEvidence {
    */
   readonly isProven?: boolean;
   /** Set if an extra test did not pass, but is not held against the program. Gives the reason. */
-  readonly excuse?: Exclude<ExtraTestVerdict, "passed" | "failed"> | "needs more time";
+  readonly inconclusiveReason?: Exclude<ExtraTestVerdict, "passed" | "failed"> | "needs more time";
   /** Whether a node in virtual time has used a file or a socket. */
   readonly hasUsedIo?: boolean;
   /** Whether the run fell back from virtual time to real time. */
@@ -66,10 +66,10 @@ export interface Evidence extends LoadEvidence {
   /** Whether a service replied to a node. Set only if the challenge forbids waiting for a service. */
   readonly hasUsedService?: boolean;
   /** Whether a late reply was blamed on a busy machine rather than on the node. */
-  readonly hasExcusedDelay?: boolean;
+  readonly hasDelayFromLoad?: boolean;
   readonly machineLoad?: MachineLoad | null;
   /** A problem in the test environment that retries could not remove. */
-  readonly interference?: Interference | null;
+  readonly environmentProblem?: EnvironmentProblem | null;
 }
 
 export const PROBLEMS_BY_STATUS: { readonly [status in Status]: string | null } = {
@@ -97,7 +97,8 @@ export function withLoad(
   if (status === "unknown" && describeSuspension(machineLoad) !== null)
     return { run, status, problem: PROBLEMS_BY_STATUS.unknown, metrics: [], machineLoad };
   if (evidence.problem === null || machineLoad === null) return { ...evidence, machineLoad };
-  if (outcome.kind === "crashed") return { ...evidence, machineLoad, excusingWait: excuseStart(machineLoad) };
+  if (outcome.kind === "crashed")
+    return { ...evidence, machineLoad, cpuWait: findWaitDuringStart(machineLoad) };
   return { ...evidence, machineLoad, ...examineLoad(machineLoad, outcome.judged) };
 }
 
@@ -146,7 +147,7 @@ function collectFacts(part: Part, planned: PlannedRun, { outcome, options }: Fin
     ...(kind === "official" && { metrics: collectMetrics(part, judged, options.nodes) }),
     hasUsedService: hasDemand(part, "own transactions") && outcome.events.some(isServiceReply),
     isOnlyRace: status === "invalid" && judged.listAnomalies()[0]?.kind === "data-race",
-    hasExcusedDelay: judged.hasExcusedDelay === true,
+    hasDelayFromLoad: judged.hasDelayFromLoad === true,
   };
   if (judged.fatalMistake !== undefined) {
     return { ...measured, problem: PROBLEMS_BY_MISTAKE[judged.fatalMistake], hasEndedEarly: true };
@@ -167,10 +168,10 @@ function isServiceReply(event: TraceEvent): boolean {
 function examineExtraTest(
   outcome: UnexplainedOutcome,
   options: TestOptions,
-): Pick<Evidence, "problem" | "excuse"> {
+): Pick<Evidence, "problem" | "inconclusiveReason"> {
   const verdict = judgeExtraTest(outcome, options);
   if (verdict === "passed") return { problem: null };
-  if (verdict !== "failed") return { problem: null, excuse: verdict };
+  if (verdict !== "failed") return { problem: null, inconclusiveReason: verdict };
   const status = getStatus(outcome);
   return { problem: hasFailed(status) ? PROBLEMS_BY_STATUS[status] : "storm" };
 }

@@ -1,30 +1,30 @@
 /** The rules of the challenges: which runs a part needs, when one is repeated, and whether the part passes. */
 export {
   type Attempt,
+  type AttemptFacts,
   type Cause,
   type Conditions,
   getFirstConditions,
-  type Signs,
 } from "./attempts/attempt.ts";
+export { readFacts } from "./attempts/facts.ts";
 export { lagsBehind, PACE_RECOVERY_SECONDS } from "./attempts/lag.ts";
 export {
   hasShortRecovery,
   type Overlap,
-  type RealTimeFacts,
-  readRealTimeSigns,
+  type RealTimeContext,
+  readRealTimeFacts,
   SHORT_RECOVERY_SECONDS,
-} from "./attempts/real-time-signs.ts";
+} from "./attempts/real-time-facts.ts";
 export {
   type Attempts,
-  describeInterference,
+  describeEnvironmentProblem,
   doesPartMove,
   getNextConditions,
   type Settlement,
   settle,
 } from "./attempts/settle.ts";
-export { readSigns } from "./attempts/signs.ts";
 export { ATTEMPT_TABLE } from "./attempts/table.ts";
-export { readVirtualTimeSigns } from "./attempts/virtual-time-signs.ts";
+export { readVirtualTimeFacts } from "./attempts/virtual-time-facts.ts";
 export * from "./challenges.ts";
 export { type CloseFigure, findCloseFigures } from "./close-figures.ts";
 export { type Check, type Condition, type ConditionId, getCondition } from "./conditions.ts";
@@ -58,8 +58,8 @@ export {
   ANY_NODE,
   describeWait,
   examineLoad,
-  excuseMisses,
-  excuseStart,
+  findWaitBehindMisses,
+  findWaitDuringStart,
   type Wait,
   wasStartCrowded,
 } from "./machine-load.ts";

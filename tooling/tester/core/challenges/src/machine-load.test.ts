@@ -12,8 +12,8 @@ import {
   ANY_NODE,
   describeOverload,
   examineLoad,
-  excuseMisses,
-  excuseStart,
+  findWaitBehindMisses,
+  findWaitDuringStart,
   wasStartCrowded,
 } from "./machine-load.ts";
 import type { MetricName } from "./metrics.ts";
@@ -82,7 +82,7 @@ describe("a node that falls silent for good", () => {
     ["Maelstrom and its nodes hardly get one", () => waiting(ANY_NODE, 900)],
   ])("is excused if %s", (_, describeSecond) => {
     expect(examineSilence(measure(30, describeSecond))).toEqual({
-      excusingWait: expect.objectContaining({ waitedMs: expect.any(Number) }),
+      cpuWait: expect.objectContaining({ waitedMs: expect.any(Number) }),
     });
   });
 
@@ -97,7 +97,7 @@ describe("a node that falls silent for good", () => {
         measure(35, () => waiting("n1", 0, 1000)),
         21,
       ),
-    ).toEqual({ excusingWait: null });
+    ).toEqual({ cpuWait: null });
     expect(examineSilence(measure(35), 21)).toEqual({ hasFallenSilent: true });
   });
 
@@ -169,20 +169,19 @@ describe("our own overload", () => {
 });
 
 describe("another failure", () => {
-  function isExcused(kind: AnomalyKind, failsAt: number | null, load: MachineLoad): boolean {
+  function isDueToLoad(kind: AnomalyKind, failsAt: number | null, load: MachineLoad): boolean {
     const anomalies = [{ kind, check: null }] as const;
     return Boolean(
-      examineLoad(load, { valid: false, run: createRun(failsAt), listAnomalies: () => anomalies })
-        .excusingWait,
+      examineLoad(load, { valid: false, run: createRun(failsAt), listAnomalies: () => anomalies }).cpuWait,
     );
   }
   const busyInMainPhase = measure(30, (second) => (second < 20 ? waiting("n0", 400) : {}));
   const alwaysBusy = measure(30, () => waiting("n0", 400));
 
   it("is excused by waits while a request failed", () => {
-    expect(isExcused("late-reply", 10, busyInMainPhase)).toBe(true);
+    expect(isDueToLoad("late-reply", 10, busyInMainPhase)).toBe(true);
     expect(
-      isExcused(
+      isDueToLoad(
         "late-reply",
         10,
         measure(30, () => waiting("n0", 20)),
@@ -191,16 +190,16 @@ describe("another failure", () => {
   });
 
   it("is not excused by waits that ended before the recovery, if all requests succeeded", () => {
-    expect(isExcused("missing-update", null, busyInMainPhase)).toBe(false);
-    expect(isExcused("missing-update", null, alwaysBusy)).toBe(true);
+    expect(isDueToLoad("missing-update", null, busyInMainPhase)).toBe(false);
+    expect(isDueToLoad("missing-update", null, alwaysBusy)).toBe(true);
   });
 
   it.each(["never-ok", "unanswered-request"] as const)(
     "may be excused if it is %s, as when a node's own timeouts expire",
     (kind) => {
-      expect(isExcused(kind, 10, alwaysBusy)).toBe(true);
+      expect(isDueToLoad(kind, 10, alwaysBusy)).toBe(true);
       expect(
-        isExcused(
+        isDueToLoad(
           kind,
           10,
           measure(30, () => waiting("n0", 0, 1000)),
@@ -212,12 +211,12 @@ describe("another failure", () => {
   it.each(["wrong-answer", "exit", "unanswered-type", "bad-output"] as const)(
     "is never excused if it is %s",
     (kind) => {
-      expect(isExcused(kind, 10, alwaysBusy)).toBe(false);
+      expect(isDueToLoad(kind, 10, alwaysBusy)).toBe(false);
     },
   );
 });
 
-it.each<[what: string, isExcused: boolean, load: MachineLoad]>([
+it.each<[what: string, isDueToLoad: boolean, load: MachineLoad]>([
   ["slept", false, measure(10, () => ({ stallMs: 60, waitedMs: 400 }))],
   [
     "waited while it started, and then slept",
@@ -232,8 +231,8 @@ it.each<[what: string, isExcused: boolean, load: MachineLoad]>([
     true,
     measure(10, (second) => ({ stallMs: second === 9 ? 1000 : 0 })),
   ],
-])("a node that has not started and %s is excused: %s", (_, isExcused, load) => {
-  expect(excuseStart(load) !== null).toBe(isExcused);
+])("a node that has not started and %s is excused: %s", (_, isDueToLoad, load) => {
+  expect(findWaitDuringStart(load) !== null).toBe(isDueToLoad);
 });
 
 it("a start was crowded only if the nodes were at work on a full machine", () => {
@@ -246,29 +245,35 @@ describe("a missed limit", () => {
   const stall = measure(30, (second) => (second === 7 ? { stallMs: 200, waitedMs: 200 } : {}));
   const lostTime = measure(30, () => ({ stallMs: 10, waitedMs: 300 }));
 
-  function isExcused(load: MachineLoad, misses: readonly (readonly [MetricName, number, number])[]): boolean {
+  function isDueToLoad(
+    load: MachineLoad,
+    misses: readonly (readonly [MetricName, number, number])[],
+  ): boolean {
     const missed = misses.map(([measure, than]): Requirement => ({ measure, relation: "<", than }));
-    return excuseMisses(load, missed, new Map(misses.map(([measure, , value]) => [measure, value]))) !== null;
+    return (
+      findWaitBehindMisses(load, missed, new Map(misses.map(([measure, , value]) => [measure, value]))) !==
+      null
+    );
   }
 
   it("on time is excused only for as long as the wait", () => {
-    expect(isExcused(stall, [["max latency", 600, 790]])).toBe(true);
-    expect(isExcused(stall, [["max latency", 600, 810]])).toBe(false);
-    expect(isExcused(lostTime, [["max latency", 600, 1100]])).toBe(true);
-    expect(isExcused(stall, [["worst lag", 1, 1.1]])).toBe(true);
-    expect(isExcused(stall, [["worst lag", 1, 2]])).toBe(false);
+    expect(isDueToLoad(stall, [["max latency", 600, 790]])).toBe(true);
+    expect(isDueToLoad(stall, [["max latency", 600, 810]])).toBe(false);
+    expect(isDueToLoad(lostTime, [["max latency", 600, 1100]])).toBe(true);
+    expect(isDueToLoad(stall, [["worst lag", 1, 1.1]])).toBe(true);
+    expect(isDueToLoad(stall, [["worst lag", 1, 2]])).toBe(false);
   });
 
   it("on traffic is excused up to three times the limit, if the clients lost time", () => {
-    expect(isExcused(lostTime, [["msgs/op", 20, 59]])).toBe(true);
-    expect(isExcused(lostTime, [["msgs/op", 20, 61]])).toBe(false);
-    expect(isExcused(stall, [["msgs/op", 20, 21]])).toBe(false);
+    expect(isDueToLoad(lostTime, [["msgs/op", 20, 59]])).toBe(true);
+    expect(isDueToLoad(lostTime, [["msgs/op", 20, 61]])).toBe(false);
+    expect(isDueToLoad(stall, [["msgs/op", 20, 21]])).toBe(false);
   });
 
   it("is not excused if it is another count, or stands beside one", () => {
-    expect(isExcused(lostTime, [["unstored adds", 1, 1]])).toBe(false);
+    expect(isDueToLoad(lostTime, [["unstored adds", 1, 1]])).toBe(false);
     expect(
-      isExcused(stall, [
+      isDueToLoad(stall, [
         ["max latency", 600, 700],
         ["unstored adds", 1, 1],
       ]),

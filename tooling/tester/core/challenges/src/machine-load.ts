@@ -43,7 +43,7 @@ interface Traffic {
 
 export interface LoadEvidence {
   /** The wait that can explain why the run went wrong. */
-  readonly excusingWait?: Wait | null;
+  readonly cpuWait?: Wait | null;
   /**
    * Whether a node permanently stopped replying although it had enough CPU time. Rerunning the test would not
    * help.
@@ -114,8 +114,8 @@ export function examineLoad(
   const hasOtherCause = anomalies.some((anomaly) => provesBug(anomaly) || anomaly.kind === "unanswered-type");
   if (hasOtherCause || (valid === true && !operations.some(hasTimedOut))) return {};
 
-  const excusingWait = excuseTimeout(samples, measureDelay);
-  return isOverloaded ? { excusingWait, overload: measureTraffic(run, load) } : { excusingWait };
+  const cpuWait = findWaitBehindTimeout(samples, measureDelay);
+  return isOverloaded ? { cpuWait, overload: measureTraffic(run, load) } : { cpuWait };
 }
 
 /** Whether the tester was saturated for most of a client's timeout. */
@@ -142,10 +142,10 @@ export function describeOverload({ messages, bytes, seconds }: Traffic): string 
  * Returns a CPU wait that can explain a setup timeout. Considers only the last few seconds before the
  * timeout. Earlier waits are no excuse: a node that ended up idle had already made up the lost time.
  */
-export function excuseStart(load: MachineLoad | null): Wait | null {
+export function findWaitDuringStart(load: MachineLoad | null): Wait | null {
   if (load === null) return null;
   const fromMs = sumDurations(listSamples(load)) - CLIENT_TIMEOUT_MS;
-  return fromMs < 0 ? null : excuseTimeout(listSamples(load, fromMs), measureDelay);
+  return fromMs < 0 ? null : findWaitBehindTimeout(listSamples(load, fromMs), measureDelay);
 }
 
 /** Whether all CPUs were busy during a timed-out setup, and some node was still working at the end. */
@@ -163,13 +163,13 @@ export function wasStartCrowded(load: MachineLoad | null): boolean {
  * Returns a CPU wait that explains a missed limit. Returns null unless CPU load explains all the missed
  * limits.
  */
-export function excuseMisses(
+export function findWaitBehindMisses(
   load: MachineLoad | null,
   missed: readonly Requirement[],
   metrics: Metrics,
 ): Wait | null {
   if (load === null) return null;
-  const waits = missed.map((requirement) => excuseMiss(listSamples(load), requirement, metrics));
+  const waits = missed.map((requirement) => findWaitBehindMiss(listSamples(load), requirement, metrics));
   return waits.includes(null) ? null : (waits[0] ?? null);
 }
 
@@ -183,7 +183,11 @@ export function describeWait({ waitedMs, withinMs }: Wait): string {
   return `the run waited for a processor for ${Math.round(waitedMs)} of ${Math.round(withinMs)} ms`;
 }
 
-function excuseMiss(samples: readonly LoadSample[], requirement: Requirement, metrics: Metrics): Wait | null {
+function findWaitBehindMiss(
+  samples: readonly LoadSample[],
+  requirement: Requirement,
+  metrics: Metrics,
+): Wait | null {
   const { measure } = requirement;
   const value = metrics.get(measure) ?? null;
   if (value === null || !("than" in requirement)) return null;
@@ -196,7 +200,7 @@ function excuseMiss(samples: readonly LoadSample[], requirement: Requirement, me
   }
   const isTraffic = measure === "msgs/op" || measure === "server bytes";
   if (!isTraffic || value > MAX_TRAFFIC_FACTOR * requirement.than) return null;
-  return excuseTimeout(samples, measureLostTime);
+  return findWaitBehindTimeout(samples, measureLostTime);
 }
 
 /**
@@ -241,7 +245,7 @@ function findFirstFailedRequest({ operationEvents }: Run): Nanoseconds {
 
 type Measure = (samples: readonly LoadSample[]) => number;
 
-function excuseTimeout(samples: readonly LoadSample[], measure: Measure): Wait | null {
+function findWaitBehindTimeout(samples: readonly LoadSample[], measure: Measure): Wait | null {
   const wait = findLongestWait(samples, CLIENT_TIMEOUT_MS, measure);
   const timeoutMs = Math.min(wait.withinMs, CLIENT_TIMEOUT_MS);
   return wait.waitedMs > Math.max(timeoutMs * NEGLIGIBLE_FRACTION, NEGLIGIBLE_MS) ? wait : null;

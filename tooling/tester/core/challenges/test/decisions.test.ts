@@ -4,8 +4,8 @@ import { parseTestArguments } from "@gossip-glomers/engine/data";
 import { broadcast, type Node } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { getFirstConditions } from "../src/attempts/attempt.ts";
-import { readRealTimeSigns } from "../src/attempts/real-time-signs.ts";
-import { readVirtualTimeSigns } from "../src/attempts/virtual-time-signs.ts";
+import { readRealTimeFacts } from "../src/attempts/real-time-facts.ts";
+import { readVirtualTimeFacts } from "../src/attempts/virtual-time-facts.ts";
 import { PARTS } from "../src/challenges.ts";
 import { examineRun, withLoad } from "../src/evidence.ts";
 import { planRuns } from "../src/plan.ts";
@@ -48,11 +48,11 @@ test.each<[symptom: string, read: Read, isProven: boolean, hasMissingReply: bool
     for (const planned of planRuns(part, { hasProcessRun: true })) {
       const evidence = withLoad(examineRun(part, planned, run), run.outcome, BUSY_MACHINE);
       const attempt = { planned, conditions: getFirstConditions("real"), evidence, run };
-      const facts = { hasFaults: false, mayHideRealIo: true, isForeign: true };
+      const facts = { hasFaults: false, mayHideRealIo: true, isEmulatedRuntime: true };
       const expected = { hasFailed: true, symptom, isProven, hasMissingReply };
-      expect(readRealTimeSigns(part, attempt, { overlap: "none" })).toMatchObject(expected);
-      expect(await readVirtualTimeSigns(part, attempt, facts)).toMatchObject(expected);
-      expect(Boolean(evidence.excusingWait)).toBe(!isProven);
+      expect(readRealTimeFacts(part, attempt, { overlap: "none" })).toMatchObject(expected);
+      expect(await readVirtualTimeFacts(part, attempt, facts)).toMatchObject(expected);
+      expect(Boolean(evidence.cpuWait)).toBe(!isProven);
     }
   },
 );

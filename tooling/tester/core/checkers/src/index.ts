@@ -31,7 +31,7 @@ export {
   type FinalPhaseRules,
   findClient,
   isAnswered,
-  isExcusedRefusal,
+  isExemptRefusal,
   type LostWrite,
   listFinalCalls,
   type Omission,

@@ -84,7 +84,7 @@ describe.each(listFolder(STORIES))("%s", (name) => {
   test("keeps to the length limits, and marks at most one root cause", () => {
     expect(findOverlongStories(findings)).toEqual([]);
     for (const { story } of findings)
-      expect(story.steps.filter(({ isGuilty }) => isGuilty).length).toBeLessThanOrEqual(1);
+      expect(story.steps.filter(({ isRootCause }) => isRootCause).length).toBeLessThanOrEqual(1);
   });
 });
 

@@ -15,9 +15,9 @@ export {
   inVirtualTime,
   type Server,
 } from "./run/environment.ts";
-export type { Recording, RunEnding } from "./run/recording.ts";
-export { judgeRecording, recordRun, runAndJudge } from "./run/run-and-judge.ts";
+export { collectSimulationOutput, judgeSimulation, runAndJudge } from "./run/run-and-judge.ts";
 export { RunMonitor } from "./run/run-monitor.ts";
 export { simulateRun } from "./run/simulate-run.ts";
 export type { SimulationBudget } from "./run/simulation-budget.ts";
 export type { RunConfig } from "./run/simulation-config.ts";
+export type { RunEnding, SimulationOutput } from "./run/simulation-output.ts";

@@ -19,7 +19,7 @@ import {
 import { describe, expect, test } from "vitest";
 import {
   inVirtualTime,
-  judgeRecording,
+  judgeSimulation,
   parseTestArguments,
   type RunResult,
   runAndJudge,
@@ -694,7 +694,7 @@ describe("a type of request that gets errors", () => {
     const end = whole.events.findIndex((event) => laterCopies.has(event));
     const events = whole.events.slice(0, end);
     const config = { options: parseTestArguments(argv), seed: 1 };
-    const { results } = await judgeRecording(config, { events, stopReason: null });
+    const { results } = await judgeSimulation(config, { events, stopReason: null });
     expect(results["valid?"]).toBe(true);
   });
 

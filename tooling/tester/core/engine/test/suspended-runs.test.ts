@@ -4,7 +4,7 @@ import { echo, type Node } from "@gossip-glomers/protocol";
 import { type MachineLoad, NS_PER_SECOND, type TraceEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { getStatus, inVirtualTime, parseTestArguments } from "../src/index.ts";
-import { judgeRecording, recordRun, runAndJudge } from "../src/run/run-and-judge.ts";
+import { collectSimulationOutput, judgeSimulation, runAndJudge } from "../src/run/run-and-judge.ts";
 
 const options = parseTestArguments(
   "-w echo --module any --node-count 1 --time-limit 3 --availability total".split(" "),
@@ -28,9 +28,9 @@ function createLoad(stallMs: number): MachineLoad {
 async function judge(reply: Reply, stallMs: number, added: readonly TraceEvent[] = []) {
   const server = (node: Node) =>
     node.serve(echo, { echo: async (request) => ({ echo: await reply(String(request.echo)) }) });
-  const recording = await recordRun({ options, seed: 1, environment: inVirtualTime(server) });
+  const output = await collectSimulationOutput({ options, seed: 1, environment: inVirtualTime(server) });
   const config = { options, seed: 1, machineLoad: () => createLoad(stallMs) };
-  const outcome = await judgeRecording(config, { ...recording, events: [...recording.events, ...added] });
+  const outcome = await judgeSimulation(config, { ...output, events: [...output.events, ...added] });
   if (outcome.kind === "crashed") throw new Error(outcome.reason);
   return outcome.judged;
 }
@@ -78,8 +78,8 @@ test.each([
   [900, undefined],
   [4_000, true],
   [40_000, undefined],
-])("after a stall of %d ms, a timeout counts as an excused delay: %s", async (stallMs, isExcused) => {
-  const { hasExcusedDelay, findings } = await judge(silent, stallMs);
-  expect(hasExcusedDelay).toBe(isExcused);
-  expect(findings.some(({ kind }) => kind === "busy-machine")).toBe(isExcused === true);
+])("after a stall of %d ms, a timeout counts as an excused delay: %s", async (stallMs, isExempt) => {
+  const { hasDelayFromLoad, findings } = await judge(silent, stallMs);
+  expect(hasDelayFromLoad).toBe(isExempt);
+  expect(findings.some(({ kind }) => kind === "busy-machine")).toBe(isExempt === true);
 });

@@ -139,7 +139,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     expect(/invalid character '\{' after top-level value|net-timeout/.exec(trace)?.[0]).toBe(symptom);
   });
 
-  test("marks each message with the author's line, and the library's own replies with none", async () => {
+  test("marks each message with the user's line, and the library's own replies with none", async () => {
     const { events } = await run(["plain"]);
     const [initReply, ...replies] = events.flatMap((event) =>
       event.kind === "send" && event.src === "n0" ? [event.source] : [],
@@ -172,7 +172,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     });
   });
 
-  test("ends the run at the author's line for an endless recursion", async () => {
+  test("ends the run at the user's line for an endless recursion", async () => {
     const reason = expect.stringContaining(`n0 overflowed the stack at main.go:${findLine("recursion")}.`);
     expect(await run(["recursion"])).toMatchObject({ kind: "crashed", reason });
   });

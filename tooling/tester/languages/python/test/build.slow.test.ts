@@ -87,7 +87,7 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
     );
   });
 
-  describe("the author's files", () => {
+  describe("the user's files", () => {
     it("are those that the program imports, also from a folder above it", async () => {
       const directory = createProject({
         "echo/node.py": "import json, helper\ndef late():\n    from shared import library",

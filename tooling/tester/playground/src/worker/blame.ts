@@ -15,7 +15,7 @@ export function mapStepsToLines(findings: readonly Finding[], run: Run, lines: L
     for (const step of steps) {
       // The root cause may be a message that was never sent. In that case, fall back to the last line that
       // did send one.
-      const fallback: number | null = step.isGuilty === true ? previousLine : null;
+      const fallback: number | null = step.isRootCause === true ? previousLine : null;
       const line: number | null = findStepLine(step, run, lines) ?? fallback;
       if (line === null) continue;
       stepLines[getStepKey(step)] = line;
@@ -43,7 +43,7 @@ export function blameFaultyLine(
   code: string,
 ): LineNote | null {
   const { steps, faultyStep, isAtNamedLines } = toFailure(finding, run);
-  const step = faultyStep ?? steps.find(({ isGuilty }) => isGuilty);
+  const step = faultyStep ?? steps.find(({ isRootCause }) => isRootCause);
   const line = step === undefined ? null : findStepLine(step, run, lines);
   if (step === undefined || line === null) return null;
   const hasThrown = isAtNamedLines === true || isThrowStatement(code.split("\n")[line - 1] ?? "");

@@ -99,12 +99,12 @@ describe("the marked line", () => {
     });
     const ignored = phrase("write-ignored", { from: "n1", to: "n0", value: ANY_WORD });
     expect(because).toMatch(regex`^${ignored}`);
-    const guilty = steps?.find(({ isGuilty }) => isGuilty);
-    expect(guilty?.phrase).toMatchObject({
+    const rootCause = steps?.find(({ isRootCause }) => isRootCause);
+    expect(rootCause?.phrase).toMatchObject({
       id: "step-overtaken",
       params: { step: { id: "step-sends-body", params: { from: "n1", to: "n0" } } },
     });
-    expect(guilty?.sentence).toMatch(/"replicate".* key \d+, value \d+/);
+    expect(rootCause?.sentence).toMatch(/"replicate".* key \d+, value \d+/);
     expect(markedLine).toBeUndefined();
   });
 

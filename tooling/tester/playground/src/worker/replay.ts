@@ -4,9 +4,9 @@ import { withVirtualTimeDefaults } from "@gossip-glomers/challenges";
 import { isStormFinding } from "@gossip-glomers/diagnostics";
 import {
   type CreateEnvironment,
+  collectSimulationOutput,
   inVirtualTime,
   parseTestArguments,
-  recordRun,
   splitShellWords,
 } from "@gossip-glomers/engine";
 import type { Recorder, ScriptRecorder } from "@gossip-glomers/javascript/recorder";
@@ -64,7 +64,7 @@ async function recordCode(
     recorder.write(event);
     if (event.at > plan.until || recorder.lineCount > maxLines) end.abort();
   };
-  const replayed = await recordRun({
+  const replayed = await collectSimulationOutput({
     options: withVirtualTimeDefaults(
       parseTestArguments([...splitShellWords(options), "--module", SOURCE_FILE]),
     ),

@@ -167,8 +167,8 @@ export class RunGuard {
     const messages = [...run.messages.values()];
     const [finding] = explainStorm(run);
     const story = finding && renderFinding(finding, chooseWording(this.#request)).story;
-    const guilty = story?.steps.find(({ isGuilty }) => isGuilty)?.message;
-    const messageId = guilty ?? messages.findLast((message) => !involvesClient(message))?.id;
+    const rootCause = story?.steps.find(({ isRootCause }) => isRootCause)?.message;
+    const messageId = rootCause ?? messages.findLast((message) => !involvesClient(message))?.id;
     const simulatedSeconds = (this.#events.at(-1)?.at ?? 0) / NANOSECONDS_PER_SECOND;
     const progress = `Stopped after ${simulatedSeconds.toFixed(1)} simulated seconds and ${messages.length} messages.`;
     const because = `${story?.because ?? ""} ${progress}${this.#citeSender(messageId)}`;

@@ -24,7 +24,7 @@ import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { readRecordedCode } from "../store/code-file.ts";
 import { withExperiments } from "./experiments.ts";
-import { excuseRealIo } from "./real-io.ts";
+import { withholdVerdictAfterRealIo } from "./real-io.ts";
 import { saveCode } from "./save-code.ts";
 import { type ShrinkProgress, shrinkForReport } from "./shrink-for-report.ts";
 import { type SourceLineOptions, withSourceLines } from "./source-lines.ts";
@@ -78,7 +78,7 @@ export async function explainFailure(
   options: Partial<ReportOptions<StoreResult>> = {},
 ): Promise<Explanation> {
   const { signal = new AbortController().signal, isVerdictFinal, store, smallRun } = options;
-  const judged = isVerdictFinal ? found : await excuseRealIo(found, signal);
+  const judged = isVerdictFinal ? found : await withholdVerdictAfterRealIo(found, signal);
   options.onVerdict?.(judged);
   const located = await withSourceLines(judged, options, signal);
   if (store === undefined) return { run: located, shrunk: null };

@@ -6,7 +6,10 @@ import { type CompletedRun, runForVerdict } from "../run/run-test.ts";
 import { vary } from "../run/test.ts";
 
 /** Withdraws the verdict of a failed run if a node used real I/O, and a wait for it can explain the failure. */
-export async function excuseRealIo(run: CompletedRun, signal: AbortSignal): Promise<CompletedRun> {
+export async function withholdVerdictAfterRealIo(
+  run: CompletedRun,
+  signal: AbortSignal,
+): Promise<CompletedRun> {
   const { subject, outcome } = run;
   if (subject.kind !== "module" || !subject.runtime.mayHideRealIo) return run;
   const isSuspect =

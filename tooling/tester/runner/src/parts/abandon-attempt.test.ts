@@ -1,5 +1,11 @@
 import { setImmediate } from "node:timers/promises";
-import { type Conditions, getFirstConditions, PARTS, planRuns, type Signs } from "@gossip-glomers/challenges";
+import {
+  type AttemptFacts,
+  type Conditions,
+  getFirstConditions,
+  PARTS,
+  planRuns,
+} from "@gossip-glomers/challenges";
 import { createCrashedOutcome, parseTestArguments } from "@gossip-glomers/engine";
 import { assert, expect, it } from "vitest";
 import { createBuiltInTest } from "../run/test.ts";
@@ -11,12 +17,12 @@ const TEST = createBuiltInTest(
   1,
 );
 
-/** Makes an official run that fails with `signs`, and reports on that attempt when its retry begins. */
-async function retry(first: Conditions, signs: Signs) {
+/** Makes an official run that fails with `facts`, and reports on that attempt when its retry begins. */
+async function retry(first: Conditions, facts: AttemptFacts) {
   let trace: WeakRef<object> | undefined;
   const observed = { isFreed: false, isSaved: false };
 
-  function createAttempt({ planned }: Position, conditions: Conditions, signs: Signs): MadeAttempt {
+  function createAttempt({ planned }: Position, conditions: Conditions, facts: AttemptFacts): MadeAttempt {
     const outcome = createCrashedOutcome([{ kind: "log", at: 0, node: "n0", line: "" }], "too much");
     trace ??= new WeakRef(outcome.events);
     const run = { ...TEST, outcome, again: "", machineLoad: null, files: [] };
@@ -25,11 +31,11 @@ async function retry(first: Conditions, signs: Signs) {
       return "folder";
     }
     const evidence = { run: planned.name, status: "crashed", problem: "crash", metrics: [] } as const;
-    return { run, save, close() {}, planned, conditions, signs, evidence };
+    return { run, save, close() {}, planned, conditions, facts, evidence };
   }
   const runner: Runner = {
     // Wait a turn, because a `WeakRef` keeps its target alive during the turn that created it.
-    begin: (position, conditions) => setImmediate(createAttempt(position, conditions, signs)),
+    begin: (position, conditions) => setImmediate(createAttempt(position, conditions, facts)),
     async repeat(position, { conditions }) {
       observed.isFreed = trace?.deref() === undefined;
       return createAttempt(position, conditions, { hasFailed: true });
@@ -50,17 +56,17 @@ async function retry(first: Conditions, signs: Signs) {
   return observed;
 }
 
-const delayed: Signs = { hasFailed: true, wait: "900 ms" };
+const delayed: AttemptFacts = { hasFailed: true, wait: "900 ms" };
 
-it.each<[what: string, first: Conditions, signs: Signs]>([
+it.each<[what: string, first: Conditions, facts: AttemptFacts]>([
   [
     "moves to real time",
     getFirstConditions("virtual", true),
     { hasFailed: true, realTimeNeed: { cause: "budget", reason: "too much" } },
   ],
   ["is repeated alone", getFirstConditions("real"), delayed],
-])("an attempt is stored and freed before its run %s", async (_, first, signs) => {
-  expect(await retry(first, signs)).toEqual({ isFreed: true, isSaved: true });
+])("an attempt is stored and freed before its run %s", async (_, first, facts) => {
+  expect(await retry(first, facts)).toEqual({ isFreed: true, isSaved: true });
 });
 
 it("an attempt keeps its trace if its failure may stand after the retry", async () => {

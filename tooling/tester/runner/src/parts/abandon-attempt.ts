@@ -23,7 +23,7 @@ const ABANDONING_CAUSES: readonly Cause[] = ["budget", "storm experiment", "over
 /** Extra tests are too small to matter. A failure with `failedAfter` stands if its retry gets less far. */
 export function isAbandoned({ cause, failed }: Repeat<RunAttempt>): boolean {
   const isLarge = failed.planned.kind !== "extra";
-  return isLarge && ABANDONING_CAUSES.includes(cause) && failed.signs.failedAfter === undefined;
+  return isLarge && ABANDONING_CAUSES.includes(cause) && failed.facts.failedAfter === undefined;
 }
 
 /** Stores the attempt and drops its trace. This happens in place, because the retry loop refers to it. */

@@ -80,19 +80,19 @@ export async function executePlan(settings: PlanSettings): Promise<Execution> {
     const position = { planned, earlier: [...runs] };
     const start = { ...conditions, clock: planned.clock ?? conditions.clock };
     const settlement = await executeRun(settings, position, start);
-    const { counted, replaced, interference } = settlement;
+    const { counted, replaced, environmentProblem } = settlement;
     const runMove =
       counted.conditions.clock === start.clock ? null : findMove(settlement, settings.directory);
-    // The cause `stand-in` means that we suspected our shims and retried with a real process. If that retry
+    // The cause `shim` means that we suspected our shims and retried with a real process. If that retry
     // had failed too, the run would have stayed in virtual time. We therefore could not announce the move
     // until now.
-    const wasChecked = replaced.some(({ cause }) => cause === "stand-in");
+    const wasChecked = replaced.some(({ cause }) => cause === "shim");
     if (runMove !== null && wasChecked && !signal.aborted) announceMove(settings, position, runMove);
     if (runMove !== null && doesPartMove(runMove.cause, runs.length === 0)) partMove = runMove;
     const moved = runMove ?? partMove;
     runs.push({
       ...counted,
-      evidence: { ...counted.evidence, interference, hasMoved: moved !== null },
+      evidence: { ...counted.evidence, environmentProblem, hasMoved: moved !== null },
       unexplained: replaced.filter(({ isExplained }) => !isExplained),
       moved,
     });
@@ -137,15 +137,15 @@ async function repeatRun(
     return {
       ...failed,
       conditions,
-      signs: { hasFailed: true, obstacle: "it cannot be started as a process" },
+      facts: { hasFailed: true, obstacle: "it cannot be started as a process" },
     };
   if (isAbandoned(request)) abandonAttempt(failed, settings.directory);
-  const need = conditions.clock === "real" ? failed.signs.realTimeNeed : undefined;
+  const need = conditions.clock === "real" ? failed.facts.realTimeNeed : undefined;
   if (need === undefined) return runner.repeat(position, request);
 
   announceMove(settings, position, need);
   const attempt = await runner.repeat(position, request);
-  if (attempt.signs.hasSetupFailed && !failed.signs.hasSetupFailed)
+  if (attempt.facts.hasSetupFailed && !failed.facts.hasSetupFailed)
     settings.notify("The program does not start as a process, so the run stays in virtual time.");
   return attempt;
 }
@@ -154,9 +154,9 @@ async function repeatRun(
 function findMove({ replaced }: Settlement<MadeAttempt>, directory: string): MoveReason | null {
   const last = replaced.findLast(({ failed }) => failed.conditions.clock === "virtual")?.failed;
   if (last === undefined) return null;
-  if (last.signs.realTimeNeed !== undefined) return last.signs.realTimeNeed;
+  if (last.facts.realTimeNeed !== undefined) return last.facts.realTimeNeed;
   const headline = describeRun(last.run, null, directory).findings[0]?.headline ?? "A node crashed.";
-  return { cause: last.signs.hasCrashed ? "crash" : "lack", reason: `Only in virtual time: ${headline}` };
+  return { cause: last.facts.hasCrashed ? "crash" : "lack", reason: `Only in virtual time: ${headline}` };
 }
 
 function announceMove({ notify }: PlanSettings, { planned, earlier }: Position, move: MoveReason): void {

@@ -3,12 +3,12 @@
  * a failure.
  */
 import {
+  type AttemptFacts,
   type Conditions,
   examineRun,
   type Part,
   type PlannedRun,
-  readVirtualTimeSigns,
-  type Signs,
+  readVirtualTimeFacts,
 } from "@gossip-glomers/challenges";
 import { getStatus } from "@gossip-glomers/engine";
 import { listBaselineSends, listNemesisTurns, milliseconds } from "@gossip-glomers/simulator";
@@ -66,15 +66,16 @@ export function createVirtualRunner(
       ...(isShortened(part, planned, options) && { hasEndedEarly: true }),
     };
     const attempt = { ...unsaved, planned, evidence, conditions };
-    const facts = {
+    const context = {
       hasFaults: listFaultNames(options).length > 0,
       mayHideRealIo: subject.kind === "module" && subject.runtime.mayHideRealIo,
-      isForeign: subject.kind === "module" && subject.runtime.isForeign?.(subject.pool.program) === true,
+      isEmulatedRuntime:
+        subject.kind === "module" && subject.runtime.isEmulatedRuntime?.(subject.pool.program) === true,
     };
-    const signs = await readVirtualTimeSigns(part, attempt, facts);
+    const facts = await readVirtualTimeFacts(part, attempt, context);
     // Cancel the early run, because it would slow down a retry in real time.
-    if (signs.hasFailed) await close();
-    return { ...attempt, signs };
+    if (facts.hasFailed) await close();
+    return { ...attempt, facts };
   }
 
   return {
@@ -83,8 +84,8 @@ export function createVirtualRunner(
     async repeat(position, { conditions, failed }) {
       if (conditions.control === null) return begin(position, conditions);
       if (conditions.control === "one at a time")
-        return { ...failed, conditions, signs: await repeatOneAtATime(part, failed, signal) };
-      return { ...failed, conditions, signs: await runControl(conditions, failed, signal) };
+        return { ...failed, conditions, facts: await repeatOneAtATime(part, failed, signal) };
+      return { ...failed, conditions, facts: await runControl(conditions, failed, signal) };
     },
   };
 }
@@ -99,11 +100,11 @@ export function hasRefusedCall({ outcome }: CompletedRun): boolean {
 
 async function runControl(
   { control }: Conditions,
-  { run, signs }: MadeAttempt,
+  { run, facts }: MadeAttempt,
   signal: AbortSignal,
-): Promise<Signs> {
+): Promise<AttemptFacts> {
   if (control === "watch for real I/O")
-    return { ...signs, realTimeNeed: await findRealIo(run, signal), failedAfter: undefined };
+    return { ...facts, realTimeNeed: await findRealIo(run, signal), failedAfter: undefined };
   const calmTest = withoutDisturbances(run);
   if (control === "other seed") return checkForCrash(vary(calmTest, { seed: chooseOtherSeed(run) }), signal);
   // Replay the original message latencies and client order. Otherwise the control run might pass just because
@@ -119,9 +120,9 @@ async function runControl(
  */
 async function repeatOneAtATime(
   part: Part,
-  { planned, run, signs }: MadeAttempt,
+  { planned, run, facts }: MadeAttempt,
   signal: AbortSignal,
-): Promise<Signs> {
+): Promise<AttemptFacts> {
   const operations = extractScript(getRun(run.outcome), run.options)
     .operations.slice(0, MAX_SPACED_OPERATIONS)
     .map((operation, index) => ({ ...operation, at: index * SPACING_NS }));
@@ -130,14 +131,17 @@ async function repeatOneAtATime(
     ...scripted,
     concurrency: run.options.concurrency,
     // Skip the final phase if the run failed earlier, because that phase queries all nodes concurrently.
-    finalPhase: scripted.finalPhase && signs.failedAfter === undefined,
+    finalPhase: scripted.finalPhase && facts.failedAfter === undefined,
     latencyMs: 1,
     latencyDistribution: "constant",
   } as const;
   const test = vary(run, { options, seed: chooseOtherSeed(run) });
   const repeat = await runForVerdict(test, { signal, omitsSourceLines: true, mutesOutput: true });
-  const { problem, excuse } = examineRun(part, planned, repeat);
-  return { hasFailed: problem !== null || excuse === "too short", hasUsedDisk: repeat.ioReach !== "none" };
+  const { problem, inconclusiveReason } = examineRun(part, planned, repeat);
+  return {
+    hasFailed: problem !== null || inconclusiveReason === "too short",
+    hasUsedDisk: repeat.ioReach !== "none",
+  };
 }
 
 function chooseOtherSeed({ seed }: CompletedRun): number {
@@ -154,7 +158,7 @@ async function checkForCrash(
   test: Test,
   interruption: AbortSignal,
   controls: RunControls = {},
-): Promise<Signs> {
+): Promise<AttemptFacts> {
   const crashWatch = watchForCrash();
   const signal = AbortSignal.any([interruption, crashWatch.signal]);
   const { outcome } = await runForVerdict(test, {

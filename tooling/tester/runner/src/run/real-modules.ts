@@ -16,8 +16,8 @@ export function describeRealModulesCaveat({ subject, outcome }: CompletedRun): s
   return `${reason} So the nodes had real files instead of a simulated disk, and some calls may have followed the real clock. That may have caused this failure. ${REAL_TIME_ADVICE}`;
 }
 
-/** Whether `excuseRealIo` withdrew the run's verdict. It then has no failure to shrink. */
-export function isExcused({ subject, outcome }: CompletedRun): boolean {
+/** Whether `withholdVerdictAfterRealIo` withdrew the run's verdict. It then has no failure to shrink. */
+export function isVerdictWithheld({ subject, outcome }: CompletedRun): boolean {
   if (subject.kind !== "module" || !subject.runtime.mayHideRealIo) return false;
   return outcome.kind === "crashed" && outcome.realTimeNeed?.cause === "lack";
 }

@@ -2,7 +2,7 @@
  * Runs jobs in virtual time (run, screen and explore). A worker simulates, and this thread judges the events that it
  * sends.
  */
-import { judgeRecording } from "@gossip-glomers/engine";
+import { judgeSimulation } from "@gossip-glomers/engine";
 import type { ResolvedModule } from "@gossip-glomers/host/runtime";
 import type { JobListener } from "@gossip-glomers/host/worker/simulation-worker";
 import type { TraceEvent } from "@gossip-glomers/trace";
@@ -119,7 +119,7 @@ async function performAndJudge(
   if (result.run === null) return { ...result.summary, run: null };
   const { options, seed, files, ioReach = "none", stopReason, wallClockDay } = result.run;
   const { mayShareState } = runtime;
-  const outcome = await judgeRecording(
+  const outcome = await judgeSimulation(
     { ...config, options, seed, mayShareState },
     { events, stopReason, wallClockDay },
   );

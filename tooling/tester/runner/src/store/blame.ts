@@ -17,7 +17,7 @@ export function findBlamedNode([finding]: readonly Finding[], nodes: readonly st
   const { steps, phrases } = finding.story;
   const subjects = phrases.because.map(findSubject);
   const step =
-    steps.find(({ isGuilty }) => isGuilty === true) ?? steps.find(({ isWrong }) => isWrong === true);
+    steps.find(({ isRootCause }) => isRootCause === true) ?? steps.find(({ isWrong }) => isWrong === true);
   // If the step is a message sent to `finding.node`, blame that receiver. It mishandled a correct message.
   const isReceiverAtFault = step?.arrives !== undefined && step.to !== undefined && step.to === finding.node;
   // Never blame a service. If a service sent the message, blame the receiving node instead.

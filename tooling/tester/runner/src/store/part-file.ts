@@ -4,11 +4,12 @@
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { PART_FILE, type PassedPart, type StoredPart } from "@gossip-glomers/engine/stored";
+import { type PassedPart, type StoredPart, toPartFile } from "@gossip-glomers/engine/stored";
 
 export function writePartFile(folder: string, part: StoredPart | PassedPart): void {
+  const { path, content } = toPartFile(part);
   try {
-    writeFileSync(join(folder, PART_FILE), `${JSON.stringify(part)}\n`);
+    writeFileSync(join(folder, path), content);
   } catch {
     // Ignore write errors, such as a full disk, so that the part still gets its verdict.
   }

@@ -101,8 +101,8 @@ export class SweepResults {
   async settleUnavailableRuns(
     explain: (run: CompletedRun) => Promise<{ readonly run: CompletedRun }>,
   ): Promise<{ readonly first: CompletedRun; readonly otherSeeds: readonly number[] } | null> {
-    const areExcused = this.tally.count("valid") > 0 || this.tally.failures > 0;
-    if (areExcused || this.#firstUnavailable === null) return null;
+    const areExempt = this.tally.count("valid") > 0 || this.tally.failures > 0;
+    if (areExempt || this.#firstUnavailable === null) return null;
     const { run: first } = await explain(this.#firstUnavailable);
     this.tally.countUnavailableAs(getStatus(first.outcome), this.#invalidSeeds.length);
     this.tally.countUnavailableAs("unknown");

@@ -164,7 +164,7 @@ class ModuleLoader {
     const path = isBuiltin(specifier)
       ? null
       : runUnguarded(() => searchSpecifier(importer, specifier, "require", this.#entry));
-    if (path !== null && isAuthorsModule(path, specifier, importer)) return this.load(path);
+    if (path !== null && isUserModule(path, specifier, importer)) return this.load(path);
     try {
       return runUnguarded(() => createRequire(importer)(path ?? specifier));
     } catch (error) {
@@ -187,7 +187,7 @@ class ModuleLoader {
 /**
  * Whether we compile this module ourselves. Node loads the rest: JSON, and JavaScript from other packages.
  */
-function isAuthorsModule(path: string, specifier: string, importer: string): boolean {
+function isUserModule(path: string, specifier: string, importer: string): boolean {
   if (isTypeScript(path)) return true;
   if (!/\.[cm]?js$/.test(path)) return false;
   return specifier.startsWith(".") || findProgramFolder(path) === findProgramFolder(importer);

@@ -37,13 +37,13 @@ export function describePart(
       again: null,
     };
   }
-  const { shortfalls, interference } = result.verdict;
+  const { shortfalls, environmentProblem } = result.verdict;
   const findings = [...result.report.findings];
   const isExplained = verdict === "passed" || findings.some(({ severity }) => severity === "error");
   if (!isExplained)
     findings.unshift({
       ...describeMessage("disqualified", shortfalls.join("; ")),
-      cause: interference?.reason ?? "",
+      cause: environmentProblem?.reason ?? "",
     });
   const { movedRuns } = result;
   const { condition = null } = result.report;

@@ -206,16 +206,16 @@ function printResults(
   const [listing] = parts.flatMap((part) => findDecided(part)?.report.listing ?? []);
   if (listing !== undefined) output.print(`\n${listing}\n`);
   if (needsSummary) output.print(renderScreenSummary(results));
-  const excused = parts.find(isExcusedByLoad);
-  if (excused === undefined) return;
-  const isSolution = excused.outcome.program.origin === "solutions";
+  const unjudged = parts.find(isUnjudgedDueToLoad);
+  if (unjudged === undefined) return;
+  const isSolution = unjudged.outcome.program.origin === "solutions";
   const hint = isSolution ? " Or use --virtual: virtual time does not depend on the load." : "";
   output.print(`Close other programs, and rerun the parts that were not judged.${hint}`);
 }
 
-function isExcusedByLoad(part: PartOutcome): boolean {
+function isUnjudgedDueToLoad(part: PartOutcome): boolean {
   const verdict = findDecided(part)?.verdict;
-  return verdict?.outcome === "not judged" && verdict.interference?.cause === "load";
+  return verdict?.outcome === "not judged" && verdict.environmentProblem?.cause === "load";
 }
 
 function notePartialPass({ testArguments }: Options, { output }: Context): void {

@@ -4,7 +4,7 @@
  */
 
 import {
-  describeInterference,
+  describeEnvironmentProblem,
   findLimitWitness,
   hasEndedInStorm,
   type Verdict,
@@ -69,7 +69,7 @@ export async function explainVerdict(
   const { shortfalls, screenShortfalls } = verdict;
   const part = { challenge: task.part.id, run: planned.name, outcome, shortfalls, screenShortfalls } as const;
   // Skip the report, because it would blame the node for replies that the tester delayed.
-  if (verdict.interference?.cause === "overload") {
+  if (verdict.environmentProblem?.cause === "overload") {
     const folder = shown.save();
     writePartFile(folder, { ...part, finding: null });
     return { ...EMPTY_REPORT, store: displayPath(folder, directory), again: shown.run.again };
@@ -243,7 +243,7 @@ async function describeValidRuns(
   const untested = describeUntested(
     run,
     others.map(({ evidence }) => evidence),
-    unconfirmed === undefined ? null : describeInterference(unconfirmed),
+    unconfirmed === undefined ? null : describeEnvironmentProblem(unconfirmed),
   );
   const notes = [...listWarnings(run, others), ...(untested === null ? [] : [untested])];
   const logs = folder === null ? undefined : findLogs(run, displayPath(folder, directory));

@@ -98,8 +98,8 @@ it.each<[Cause, string]>([
   ["old files", "incorrect behaviour; the reason"],
   ["unsupported feature", "the reason"],
 ])("a challenge that is not judged for %s is not marked as failed", async (cause, text) => {
-  const interference = { cause, reason: "the reason" };
-  const { out } = await run(["1"], { ...passing, status: "invalid", problem: "invalid", interference });
+  const environmentProblem = { cause, reason: "the reason" };
+  const { out } = await run(["1"], { ...passing, status: "invalid", problem: "invalid", environmentProblem });
   expect(out).toContain(`? 1     0.0 s   ${text}\n`);
   expect(out).not.toContain("✗");
 });

@@ -199,10 +199,10 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
   return results;
 }
 
-function describeShortfalls({ screenShortfalls, interference }: Verdict): string {
+function describeShortfalls({ screenShortfalls, environmentProblem }: Verdict): string {
   const text = screenShortfalls.join("; ");
-  if (interference === null) return text;
-  const { cause, reason } = interference;
+  if (environmentProblem === null) return text;
+  const { cause, reason } = environmentProblem;
   if (cause === "unsupported feature" || cause === "budget" || cause === "overload") return reason;
   return cause === "load" ? `${text}, on a busy machine` : `${text}; ${reason}`;
 }

@@ -16,10 +16,13 @@ function result(last?: PartResult): PartSummary {
 }
 
 const invalid: Partial<Evidence> = { status: "invalid", problem: "invalid" };
-const interference = { cause: "load", reason: "the run waited for a processor for 900 of 5000 ms" } as const;
+const environmentProblem = {
+  cause: "load",
+  reason: "the run waited for a processor for 900 of 5000 ms",
+} as const;
 const passed = result(createResult(part, {}));
 const failed = result(createResult(part, invalid));
-const inconclusive = result(createResult(part, { ...invalid, interference }));
+const inconclusive = result(createResult(part, { ...invalid, environmentProblem }));
 const notRun = result();
 const open: PartSummary = { outcome: "not solved", part: getPart("1"), reason: "no packages/echo" };
 

@@ -1,6 +1,6 @@
 /** Puts the verdicts of the selected challenges into a table, and derives the exit code from it. */
 import {
-  describeInterference,
+  describeEnvironmentProblem,
   gradeRun,
   type LookUpMetrics,
   noOtherMetrics,
@@ -49,13 +49,13 @@ function tabulatePart(part: Part, results: PartResults, lookUpMetrics: LookUpMet
   if (result.kind === "error") return { part, outcome: "failed", reason: result.error };
   if (result.kind === "interrupted") return { part, outcome: "not run", reason: "interrupted while running" };
 
-  const { outcome, shortfalls, screenShortfalls, metrics, interference } = result.verdict;
+  const { outcome, shortfalls, screenShortfalls, metrics, environmentProblem } = result.verdict;
   const measures = new Map(metrics);
   // Compare this part with the others. The verdict was decided without these comparisons, because they cannot
   // fail a part.
   const { comparisons, screenComparisons, unjudged } = gradeRun(part, true, measures, lookUpMetrics);
   const notes = [
-    ...(interference === null ? [] : [describeInterference(interference)]),
+    ...(environmentProblem === null ? [] : [describeEnvironmentProblem(environmentProblem)]),
     ...result.report.notes,
   ];
   return {

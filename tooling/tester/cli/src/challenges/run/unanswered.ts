@@ -14,7 +14,7 @@ import type { ExecutedRun } from "@gossip-glomers/runner/parts/execute-plan";
  */
 export function warnOfUnansweredRequests(runs: readonly ExecutedRun[]): ResultFinding | null {
   for (const { planned, run, evidence } of runs) {
-    if (run.outcome.kind === "crashed" || evidence.excuse !== undefined) continue;
+    if (run.outcome.kind === "crashed" || evidence.inconclusiveReason !== undefined) continue;
     const [total, ...circumstances] = describeUnansweredRequests(run.outcome.judged.run);
     if (total === undefined) continue;
     const place = planned.kind === "official" ? "" : `In the ${nameRun(planned.name)}, `;

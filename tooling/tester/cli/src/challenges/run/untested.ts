@@ -49,7 +49,7 @@ function describeMissingLoad({ outcome, options }: CompletedRun): string | null 
 function describeMissingExtraTests(extraTests: readonly Evidence[]): string | null {
   if (extraTests.length === 0) return "the extra tests and the final phase, which --maelstrom-compat skips";
   const short = extraTests
-    .filter(({ excuse }) => excuse === "too short")
+    .filter(({ inconclusiveReason }) => inconclusiveReason === "too short")
     .map(({ run }) => `the ${nameRun(run)}`);
   if (short.length === 0) return null;
   const names = new Intl.ListFormat("en-GB").format(short);
@@ -57,7 +57,7 @@ function describeMissingExtraTests(extraTests: readonly Evidence[]): string | nu
 }
 
 function describeSlowRun(extraTests: readonly Evidence[]): string | null {
-  const slow = extraTests.find(({ excuse }) => excuse === "too slow");
+  const slow = extraTests.find(({ inconclusiveReason }) => inconclusiveReason === "too slow");
   if (slow === undefined) return null;
   return `much of the ${nameRun(slow.run)}, because the nodes broke down under a delay that the official test does not have`;
 }

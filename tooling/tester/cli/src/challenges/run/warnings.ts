@@ -29,7 +29,8 @@ export function listWarnings(official: CompletedRun, extraTests: readonly Execut
   for (const finding of listFindings(official)) add(finding.kind, "warning", describeWarning(finding));
   for (const { planned, run, evidence } of extraTests) {
     const label = `warning in the ${nameRun(planned.name)}`;
-    if (evidence.excuse === "waits for seq-kv") add(evidence.excuse, label, WAITS_FOR_SEQ_KV);
+    if (evidence.inconclusiveReason === "waits for seq-kv")
+      add(evidence.inconclusiveReason, label, WAITS_FOR_SEQ_KV);
     for (const finding of listFindings(run)) add(finding.kind, label, describeWarning(finding));
   }
   return [...linesByKind.values()];
@@ -79,7 +80,7 @@ export function listFindings({ outcome }: CompletedRun): readonly Finding[] {
 /** Describes the failure of an advisory test, unless the test environment may have caused it. */
 export function warnOfAdvisoryTest(runs: readonly ExecutedRun[], directory: string): ResultFinding | null {
   const failed = runs.find(
-    ({ evidence }) => isAdvisory(evidence.run) && evidence.problem !== null && !evidence.interference,
+    ({ evidence }) => isAdvisory(evidence.run) && evidence.problem !== null && !evidence.environmentProblem,
   );
   if (failed === undefined) return null;
   const { planned, run, evidence } = failed;

@@ -1,4 +1,4 @@
-import type { Attempt, Cause, Conditions, Signs } from "./attempt.ts";
+import type { Attempt, AttemptFacts, Cause, Conditions } from "./attempt.ts";
 import { type Attempts, type Settlement, settle } from "./settle.ts";
 
 export interface Played extends Settlement<Attempt> {
@@ -13,9 +13,9 @@ const MAX_ATTEMPTS = 100;
 /** Makes the attempts that the table asks for. */
 export function settleWith(
   first: Conditions,
-  getSigns: (index: number, conditions: Conditions) => Signs,
+  getSigns: (index: number, conditions: Conditions) => AttemptFacts,
 ): Played {
-  let attempts: Attempts<Attempt> = [{ conditions: first, signs: getSigns(0, first) }];
+  let attempts: Attempts<Attempt> = [{ conditions: first, facts: getSigns(0, first) }];
   const requests: Played["requests"][number][] = [];
   for (;;) {
     const settlement = settle(attempts);
@@ -24,7 +24,7 @@ export function settleWith(
     requests.push({ cause: next.cause, failed: counted });
     attempts = [
       ...attempts,
-      { conditions: next.conditions, signs: getSigns(attempts.length, next.conditions) },
+      { conditions: next.conditions, facts: getSigns(attempts.length, next.conditions) },
     ];
   }
 }

@@ -1,12 +1,12 @@
 import type { AnomalyKind } from "@gossip-glomers/checkers";
-import { judgeRecording } from "@gossip-glomers/engine";
+import { judgeSimulation } from "@gossip-glomers/engine";
 import { parseTestArguments } from "@gossip-glomers/engine/data";
 import type { TraceEvent } from "@gossip-glomers/trace";
 import { PARTS, type Part } from "../challenges.ts";
 import type { Evidence } from "../evidence.ts";
 import { planRuns, type RunName } from "../plan.ts";
 import { getFirstConditions } from "./attempt.ts";
-import type { ExaminedAttempt } from "./signs.ts";
+import type { ExaminedAttempt } from "./facts.ts";
 
 export interface Failure {
   readonly run?: RunName;
@@ -23,7 +23,7 @@ export async function createFailure(failure: Failure): Promise<[Part, ExaminedAt
   const part = PARTS.find(({ id }) => id === "3c");
   const planned = part && planRuns(part, { hasProcessRun: true }).find(({ name }) => name === run);
   const options = parseTestArguments(["-w", "echo", "--bin", "node", "--node-count", "2"]);
-  const empty = await judgeRecording({ options, seed: 1 }, { events: [], stopReason: null });
+  const empty = await judgeSimulation({ options, seed: 1 }, { events: [], stopReason: null });
   if (part === undefined || planned === undefined || empty.kind === "crashed")
     throw new Error(`3c has no ${run} run`);
 

@@ -6,7 +6,7 @@ import { describeLoggedErrors } from "@gossip-glomers/diagnostics";
 import type { RunResult } from "@gossip-glomers/engine/data";
 import { involvesClient, type Run, typeOf } from "@gossip-glomers/trace";
 import { findRecovery } from "../recovery.ts";
-import { SHORT_RECOVERY_SECONDS } from "./real-time-signs.ts";
+import { SHORT_RECOVERY_SECONDS } from "./real-time-facts.ts";
 
 /**
  * The recovery period of the virtual-time run. It is half as long as the real process's, to leave a margin:

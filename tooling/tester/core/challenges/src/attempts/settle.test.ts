@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Conditions, getFirstConditions, type Signs } from "./attempt.ts";
+import { type AttemptFacts, type Conditions, getFirstConditions } from "./attempt.ts";
 import { type Played, settleWith } from "./attempts.fixture.ts";
 import { doesPartMove, getNextConditions } from "./settle.ts";
 import { ATTEMPT_TABLE } from "./table.ts";
@@ -9,40 +9,40 @@ const VIRTUAL = getFirstConditions("virtual", true);
 const VIRTUAL_ONLY = getFirstConditions("virtual");
 const REAL = getFirstConditions("real");
 
-const pass: Signs = { hasFailed: false, requests: 100 };
-const failure: Signs = { hasFailed: true };
-const crash: Signs = { ...failure, hasCrashed: true, isProven: true, failedAfter: 30 };
-const endlessLoop: Signs = { ...crash, wasStopped: true, hasExceededLimit: true };
-const noStart: Signs = { ...crash, hasSetupFailed: true, failedAfter: 0 };
-const impossible: Signs = { ...failure, obstacle: "no process" };
-const delayed: Signs = { ...failure, mayBeStuck: true, wait: "900 ms" };
-const overloaded: Signs = { ...failure, mayBeStuck: true, overload: "300 MB" };
-const unsupported: Signs = {
+const pass: AttemptFacts = { hasFailed: false, requests: 100 };
+const failure: AttemptFacts = { hasFailed: true };
+const crash: AttemptFacts = { ...failure, hasCrashed: true, isProven: true, failedAfter: 30 };
+const endlessLoop: AttemptFacts = { ...crash, wasStopped: true, hasExceededLimit: true };
+const noStart: AttemptFacts = { ...crash, hasSetupFailed: true, failedAfter: 0 };
+const impossible: AttemptFacts = { ...failure, obstacle: "no process" };
+const delayed: AttemptFacts = { ...failure, mayBeStuck: true, wait: "900 ms" };
+const overloaded: AttemptFacts = { ...failure, mayBeStuck: true, overload: "300 MB" };
+const unsupported: AttemptFacts = {
   ...failure,
   hasCrashed: true,
   realTimeNeed: { cause: "lack", reason: "a socket" },
 };
-const overBudget: Signs = {
+const overBudget: AttemptFacts = {
   ...failure,
   hasCrashed: true,
   realTimeNeed: { cause: "budget", reason: "too much" },
 };
-const gap: Signs = { ...failure, mayHaveMetGap: true, symptom: "never-succeeded" };
-const lostValue: Signs = { ...failure, mayNeedLongerRecovery: true };
+const gap: AttemptFacts = { ...failure, mayHaveHitShimError: true, symptom: "never-succeeded" };
+const lostValue: AttemptFacts = { ...failure, mayNeedLongerRecovery: true };
 
 /** Attempts beyond the given ones pass. */
-function play(first: Conditions, signs: readonly Signs[]): Played {
-  return settleWith(first, (index) => signs[index] ?? pass);
+function play(first: Conditions, facts: readonly AttemptFacts[]): Played {
+  return settleWith(first, (index) => facts[index] ?? pass);
 }
 
-function describeEnd({ counted, interference, replaced }: Played): string {
-  if (interference !== null) return `not judged: ${interference.cause}`;
-  const words = [`${counted.signs.hasFailed ? "failed" : "passed"} in ${counted.conditions.clock}`];
+function describeEnd({ counted, environmentProblem, replaced }: Played): string {
+  if (environmentProblem !== null) return `not judged: ${environmentProblem.cause}`;
+  const words = [`${counted.facts.hasFailed ? "failed" : "passed"} in ${counted.conditions.clock}`];
   if (replaced.some(({ isExplained }) => !isExplained)) words.push("warned");
   return words.join(", ");
 }
 
-it.each<[string, Conditions, Signs[], string]>([
+it.each<[string, Conditions, AttemptFacts[], string]>([
   ["a failure with no sign stands", REAL, [failure], "failed in real"],
   ["an unsupported feature moves its run", VIRTUAL, [unsupported, pass], "passed in real"],
   ["a process that fails after a move counts", VIRTUAL, [unsupported, failure], "failed in real"],
@@ -85,17 +85,12 @@ it.each<[string, Conditions, Signs[], string]>([
     "not judged: budget",
   ],
   ["a crash that a process avoids is ours", VIRTUAL, [crash, crash, pass], "passed in real in full"],
-  [
-    "not if the process got less far",
-    VIRTUAL,
-    [crash, crash, { ...pass, requests: 29 }],
-    "not judged: stand-in",
-  ],
+  ["not if the process got less far", VIRTUAL, [crash, crash, { ...pass, requests: 29 }], "not judged: shim"],
   [
     "not even after a further repeat",
     VIRTUAL,
     [crash, crash, delayed, { ...pass, requests: 29 }],
-    "not judged: stand-in",
+    "not judged: shim",
   ],
   ["a crash on both clocks keeps its report", VIRTUAL, [crash, crash, crash], "failed in virtual"],
   [
@@ -113,7 +108,7 @@ it.each<[string, Conditions, Signs[], string]>([
     [endlessLoop, { ...failure, mayBeStuck: true }],
     "failed in virtual",
   ],
-  ["a busy machine cannot confirm one", VIRTUAL, [endlessLoop, delayed], "not judged: stand-in"],
+  ["a busy machine cannot confirm one", VIRTUAL, [endlessLoop, delayed], "not judged: shim"],
   ["a gap that the real runtime lacks is ours", VIRTUAL, [gap, failure, pass], "passed in real in full"],
   ["a failure that needs a fault or a race is no gap", VIRTUAL, [gap, pass], "failed in virtual"],
   [
@@ -210,18 +205,18 @@ it.each<[string, Conditions, Signs[], string]>([
   ],
   ["it excuses no crash", REAL, [{ ...crash, overload: "300 MB" }], "failed in real"],
   ["it confirms no endless loop", VIRTUAL, [endlessLoop, overloaded], "not judged: overload"],
-])("%s", (_, first, signs, end) => {
-  const played = play(first, signs);
-  expect([describeEnd(played), played.attempts.length]).toEqual([end, signs.length]);
+])("%s", (_, first, facts, end) => {
+  const played = play(first, facts);
+  expect([describeEnd(played), played.attempts.length]).toEqual([end, facts.length]);
 });
 
 it("a pass that got less far says by how much", () => {
-  const { interference } = play(VIRTUAL, [
+  const { environmentProblem } = play(VIRTUAL, [
     { ...crash, failedAfter: 28_002 },
     crash,
     { ...pass, requests: 27_016 },
   ]);
-  expect(interference?.reason).toBe(
+  expect(environmentProblem?.reason).toBe(
     "a run as a process passed, but no node got more than 27,016 of the 28,002 requests that led to the failure",
   );
 });
@@ -255,12 +250,12 @@ describe("the next run of a part", () => {
   });
 });
 
-describe("for any signs", async () => {
+describe("for any facts", async () => {
   /** Most flags are false, so that the later rules of the table are reached too. */
   const flag = fc.nat(3).map((number) => number === 0);
   const rarely = <Value>(value: fc.Arbitrary<Value>) =>
     fc.tuple(flag, value).map(([isSet, given]) => (isSet ? given : undefined));
-  const anySigns = fc.record<Required<Signs>>({
+  const anyFacts = fc.record<Required<AttemptFacts>>({
     hasFailed: flag.map((isSet) => !isSet),
     obstacle: rarely(fc.constant("no process")),
     isProven: fc.boolean(),
@@ -276,7 +271,7 @@ describe("for any signs", async () => {
     realTimeNeed: rarely(fc.record({ cause: fc.constantFrom("lack", "budget"), reason: fc.constant("") })),
     hasShownBug: flag,
     mayAwaitRealIo: flag,
-    mayHaveMetGap: flag,
+    mayHaveHitShimError: flag,
     hasUsedDisk: flag,
     symptom: rarely(fc.constantFrom("invalid", "too short")),
     hasDelayedMessages: flag,
@@ -293,11 +288,11 @@ describe("for any signs", async () => {
   const sequences = await fc.sample(
     fc.tuple(
       fc.constantFrom(VIRTUAL, VIRTUAL_ONLY, REAL),
-      fc.array(anySigns, { minLength: sequenceLength, maxLength: sequenceLength }),
+      fc.array(anyFacts, { minLength: sequenceLength, maxLength: sequenceLength }),
     ),
     { numRuns: 2_000 },
   );
-  const games = sequences.map(([first, signs]) => play(first, signs));
+  const games = sequences.map(([first, facts]) => play(first, facts));
 
   it("each rule of the table is asked for in some sequence", () => {
     for (const { cause, change } of ATTEMPT_TABLE) {
@@ -316,8 +311,8 @@ describe("for any signs", async () => {
   });
 
   it("attempts end, even if each fails as the first did", () => {
-    for (const [first, [signs = pass]] of sequences) {
-      expect(settleWith(first, () => signs).attempts.length).toBeLessThanOrEqual(sequenceLength);
+    for (const [first, [facts = pass]] of sequences) {
+      expect(settleWith(first, () => facts).attempts.length).toBeLessThanOrEqual(sequenceLength);
     }
     for (const { next } of games) expect(next).toBeNull();
   });
@@ -325,7 +320,7 @@ describe("for any signs", async () => {
   it("no failure disappears without a named cause of ours, or a warning", () => {
     for (const { requests, counted, replaced, attempts } of games) {
       const failures = [attempts[0], ...requests.map(({ failed }) => failed)].filter(
-        ({ signs }) => signs.hasFailed,
+        ({ facts }) => facts.hasFailed,
       );
       for (const failed of failures.filter((attempt) => attempt !== counted)) {
         const replacement = replaced.find((each) => each.failed === failed);
@@ -333,10 +328,10 @@ describe("for any signs", async () => {
         if (!replacement?.isExplained) continue;
         // A failure may be dropped without a warning only if virtual time hit a limitation, or the nodes
         // demonstrably needed more time.
-        const isMissingTime = replacement.cause === "short recovery" && !failed.signs.hasMissingReply;
-        expect(
-          isMissingTime || ["unsupported feature", "budget", "stand-in"].includes(replacement.cause),
-        ).toBe(true);
+        const isMissingTime = replacement.cause === "short recovery" && !failed.facts.hasMissingReply;
+        expect(isMissingTime || ["unsupported feature", "budget", "shim"].includes(replacement.cause)).toBe(
+          true,
+        );
       }
     }
   });
@@ -344,24 +339,24 @@ describe("for any signs", async () => {
   it("no repeat turns a proven mistake of a process into a pass", () => {
     for (const { counted, requests } of games) {
       const hasMistake = requests.some(
-        ({ failed: { signs, conditions } }) =>
-          conditions.clock !== "virtual" && signs.isProven && !signs.hasSetupFailed,
+        ({ failed: { facts, conditions } }) =>
+          conditions.clock !== "virtual" && facts.isProven && !facts.hasSetupFailed,
       );
-      if (hasMistake) expect(counted.signs.hasFailed).toBe(true);
+      if (hasMistake) expect(counted.facts.hasFailed).toBe(true);
     }
   });
 
   it("a pass excuses a failure only if it got at least as far", () => {
-    for (const { counted, requests } of games.filter((game) => !game.counted.signs.hasFailed)) {
+    for (const { counted, requests } of games.filter((game) => !game.counted.facts.hasFailed)) {
       for (const { failed } of requests) {
-        expect(counted.signs.requests).toBeGreaterThanOrEqual(failed.signs.failedAfter ?? 0);
+        expect(counted.facts.requests).toBeGreaterThanOrEqual(failed.facts.failedAfter ?? 0);
       }
     }
   });
 
   it("load and overload never excuse a crash or a wrong answer", () => {
-    for (const [index, [first, signs]] of sequences.entries()) {
-      const onIdleMachine = signs.map((each) =>
+    for (const [index, [first, facts]] of sequences.entries()) {
+      const onIdleMachine = facts.map((each) =>
         each.isProven ? { ...each, wait: undefined, overload: undefined } : each,
       );
       expect(describeEnd(play(first, onIdleMachine))).toBe(describeEnd(games[index] ?? play(first, [])));
@@ -371,20 +366,20 @@ describe("for any signs", async () => {
   it.each([crash, endlessLoop, unsupported, overBudget, gap])(
     "load never causes a failure, after %j",
     (inVirtualTime) => {
-      for (const [first, signs] of sequences.filter(([conditions]) => conditions !== VIRTUAL_ONLY)) {
-        const { counted, interference } = settleWith(first, (index, { clock }) =>
+      for (const [first, facts] of sequences.filter(([conditions]) => conditions !== VIRTUAL_ONLY)) {
+        const { counted, environmentProblem } = settleWith(first, (index, { clock }) =>
           clock === "virtual"
             ? inVirtualTime
-            : { ...pass, ...signs[index], obstacle: undefined, isProven: false, wait: "900 ms" },
+            : { ...pass, ...facts[index], obstacle: undefined, isProven: false, wait: "900 ms" },
         );
-        expect(!counted.signs.hasFailed || interference !== null).toBe(true);
+        expect(!counted.facts.hasFailed || environmentProblem !== null).toBe(true);
       }
     },
   );
 
   it("the table asks only about failures", () => {
     for (const { requests } of games)
-      expect(requests.filter(({ failed }) => !failed.signs.hasFailed)).toEqual([]);
+      expect(requests.filter(({ failed }) => !failed.facts.hasFailed)).toEqual([]);
   });
 
   it("an attempt changes one thing", () => {

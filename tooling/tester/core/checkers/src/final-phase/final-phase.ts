@@ -128,7 +128,7 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
   const cluster = { concurrency: options.concurrency, nodeCount: nodes.length };
   const findOmission = options.inspectAnswers?.(run.history, cluster);
   const isAccepted = (call: CompletedCall): boolean =>
-    isAnswered(call.completion, options) || isExcusedRefusal(call, calls, options);
+    isAnswered(call.completion, options) || isExemptRefusal(call, calls, options);
   const questions: OpenQuestion[] = [];
   const servedCalls: CompletedCall[][] = [];
   for (const [node, callsOfNode] of Map.groupBy(nodeCalls, (call) => call.node)) {
@@ -139,7 +139,7 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
       .map((callsOfClient) =>
         findOpenQuestion(node, callsOfClient, options.patience, isAccepted, findOmission),
       )
-      .find((open) => open !== undefined && !isExcusedAsSlow(run, open, options.patience));
+      .find((open) => open !== undefined && !isExemptAsSlow(run, open, options.patience));
     if (question !== undefined) questions.push(question);
     else servedCalls.push(callsOfNode.filter(({ completion }) => completion.type === "ok"));
   }
@@ -206,7 +206,7 @@ export function isAnswered(completion: Operation, rules: FinalPhaseRules): boole
   return completion.type === "ok" || rules.isRegularFailure?.(completion) === true;
 }
 
-export function isExcusedRefusal(
+export function isExemptRefusal(
   call: CompletedCall,
   finalCalls: readonly CompletedCall[],
   { mayRefuse, concurrency }: Pick<FinalPhaseOptions, "mayRefuse" | "concurrency">,
@@ -240,7 +240,7 @@ function findOpenQuestion(
   return undefined;
 }
 
-function isExcusedAsSlow(run: Run, { first }: OpenQuestion, patience: Nanoseconds): boolean {
+function isExemptAsSlow(run: Run, { first }: OpenQuestion, patience: Nanoseconds): boolean {
   return isAskedAgain(first.invocation) && isOnlySlow(run, first.invocation, patience);
 }
 

@@ -60,15 +60,15 @@ interface StallEffects {
 /**
  * Returns the late replies and timeouts that might not recur on an idle machine.
  *
- * @param excused the result of `findRepliesDelayedByLoad`
+ * @param delayedByLoad the result of `findRepliesDelayedByLoad`
  */
 export function findStallEffects(
   run: Run,
-  excused: ReadonlySet<NodeFaultEvent>,
+  delayedByLoad: ReadonlySet<NodeFaultEvent>,
   lateness: Nanoseconds,
 ): StallEffects {
   // Skip duplicate replies. A second reply counts as late even on an idle machine.
-  const lateReplies = [...excused].filter((event) => {
+  const lateReplies = [...delayedByLoad].filter((event) => {
     const request = findLateRequest(run, event)?.request;
     return request === undefined || Journal.of(run).replyTo(request) === undefined;
   });

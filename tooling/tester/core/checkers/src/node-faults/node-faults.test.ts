@@ -21,14 +21,14 @@ test.each<[fault: NodeFault, valid: boolean]>([
   expect(checkNodeFaults(run, { maelstromCompat: true }).valid).toBe(true);
 });
 
-test("a late reply is excused only if the tester's own timers were equally late", () => {
+test("a late reply is delayedByLoad only if the tester's own timers were equally late", () => {
   const script = new Script();
   script.operation(10, 1, "n0", "echo", "a", { at: 5_010, type: "info", error: keyword("net-timeout") });
   script.fault(19_710, "n0", { fault: "late-reply", line: "{}", client: "c1", request: 1 });
   const run = runOfEvents(script.events);
   expect(checkNodeFaults(run, { maelstromCompat: false, lateness: 15e9 })).toMatchObject({
     valid: true,
-    analysis: { faults: [], excused: new Set(run.nodeFaults) },
+    analysis: { faults: [], delayedByLoad: new Set(run.nodeFaults) },
   });
   expect(checkNodeFaults(run, { maelstromCompat: false, lateness: 600e6 }).valid).toBe(false);
 });
@@ -36,7 +36,7 @@ test("a late reply is excused only if the tester's own timers were equally late"
 test.each([
   { stalledAtMs: 100, valid: true },
   { stalledAtMs: 8_000, valid: false },
-])("a late reply is excused only after a straggler: %j", ({ stalledAtMs, valid }) => {
+])("a late reply is delayedByLoad only after a straggler: %j", ({ stalledAtMs, valid }) => {
   const script = new Script();
   script.fault(7_000, "n0", { fault: "late-reply", line: "{}", client: "c1", request: 1 });
   const time = stalledAtMs * 1e6;

@@ -45,7 +45,7 @@ export interface NodeFaultsAnalysis {
   /** The subset of `faults` that makes the run invalid. */
   readonly errors: ReadonlySet<NodeFaultEvent>;
   /** Late replies that are excused because the machine was busy. */
-  readonly excused: ReadonlySet<NodeFaultEvent>;
+  readonly delayedByLoad: ReadonlySet<NodeFaultEvent>;
   /** The longest delay of the tester's own timers. */
   readonly lateness: Nanoseconds;
 }
@@ -62,12 +62,12 @@ export function checkNodeFaults(
   { lateness = 0, maelstromCompat }: CheckOptions,
   officialEnd: Nanoseconds = Number.POSITIVE_INFINITY,
 ): Verdict<NodeFaultsAnalysis> {
-  const excused = findRepliesDelayedByLoad(run, lateness);
+  const delayedByLoad = findRepliesDelayedByLoad(run, lateness);
   // When two writes to stdout interleave, we see two faults: a line with two messages, then an empty line.
   // Report only the empty line.
   const interleaved = new Set(run.nodeFaults.map((event) => findInterleavedLine(run, event)));
   const faults = run.nodeFaults.filter(
-    (event) => !excused.has(event) && !interleaved.has(event) && !mayFollowStraggler(run, event),
+    (event) => !delayedByLoad.has(event) && !interleaved.has(event) && !mayFollowStraggler(run, event),
   );
   // A broken invariant is fatal even with `maelstromCompat`, because the user asked for the check.
   const isFatal = ({ fault }: NodeFaultEvent): boolean =>
@@ -78,7 +78,7 @@ export function checkNodeFaults(
   return {
     valid: errors.size === 0,
     result: {},
-    analysis: { kind: "node-faults", faults, errors, excused, lateness },
+    analysis: { kind: "node-faults", faults, errors, delayedByLoad, lateness },
   };
 }
 

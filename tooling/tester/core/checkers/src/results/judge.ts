@@ -51,7 +51,7 @@ export interface JudgeOptions extends CheckOptions {
    */
   readonly isRefusal?: (completion: Operation) => boolean;
   /** Whether the test itself caused an operation to fail. This counts as a success in `stats`. */
-  readonly isExcused?: (completion: Operation) => boolean;
+  readonly isExempt?: (completion: Operation) => boolean;
   /** The script lines and kinds of random fault that never fired. With any, the requested test did not take place. */
   readonly unfired?: readonly string[];
   /** Whether this is a challenge's official test, which must satisfy Maelstrom's `stats` too. */
@@ -139,8 +139,8 @@ export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptio
 
 /** @param run - Maelstrom's part of `wholeRun` */
 function judgeStats(run: Run, wholeRun: Run, options: JudgeOptions): PartVerdict {
-  const { isAnswer, isExcused, isRefusal, isBareHistory = false, maelstromCompat } = options;
-  const isAcceptable = (op: Operation): boolean => isAnswer?.(op) === true || isExcused?.(op) === true;
+  const { isAnswer, isExempt, isRefusal, isBareHistory = false, maelstromCompat } = options;
+  const isAcceptable = (op: Operation): boolean => isAnswer?.(op) === true || isExempt?.(op) === true;
   const isExpected = (op: Operation): boolean => isAcceptable(op) || isRefusal?.(op) === true;
   const check = (counts: (op: Operation) => boolean): PartVerdict => {
     const stats = runChecker(() => checkStats(run, counts));

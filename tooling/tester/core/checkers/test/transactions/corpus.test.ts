@@ -39,7 +39,7 @@ describe.each(runs)("$name", (run) => {
   });
 
   test.skipIf(OTHER_JUDGES.has(run.name))("the kinds of anomalies are Elle's", () => {
-    expect(differences.filter(({ excuse }) => excuse === null)).toStrictEqual([]);
+    expect(differences.filter(({ expectedBecause }) => expectedBecause === null)).toStrictEqual([]);
   });
 
   const sameKinds = differences.length === 0;

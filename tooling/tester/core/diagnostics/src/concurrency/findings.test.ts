@@ -93,7 +93,7 @@ describe("a data race", () => {
     answer(run, writer, 2);
     const steps = run.diagnose(checkUniqueIds)[0]?.story.steps ?? [];
     expect(steps.flatMap(({ message }) => message ?? [])).toEqual([reader.request, writer.request]);
-    expect(steps.at(-1)).toMatchObject({ isGuilty: true, visit: { line: 10 } });
+    expect(steps.at(-1)).toMatchObject({ isRootCause: true, visit: { line: 10 } });
   });
 
   test("is only a warning in Maelstrom's verdict", () => {
@@ -138,7 +138,7 @@ describe("a report of Go's race detector", () => {
     "==================",
   ];
 
-  test("is an error with the author's two lines, once for all nodes", () => {
+  test("is an error with the user's two lines, once for all nodes", () => {
     const run = startRun();
     run.log("n0", ...report(READ, WRITE));
     run.log("n1", ...report(READ, WRITE));

@@ -97,7 +97,7 @@ function addLine({ stacks }: RaceReport, line: string, previousLine: string): vo
   }
   const { location, fileAndLine } = FRAME_LOCATION.exec(truncateLine(line))?.groups ?? {};
   if (location === undefined || fileAndLine === undefined) return;
-  const isOwn = findOwner(FRAME_FORMATS.go, `${previousLine.trim()}\n${line}`) === "author";
+  const isOwn = findOwner(FRAME_FORMATS.go, `${previousLine.trim()}\n${line}`) === "user";
   stacks.at(-1)?.frames.push({ isOwn, location, line: fileAndLine, text: [previousLine, line] });
 }
 

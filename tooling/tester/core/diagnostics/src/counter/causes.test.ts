@@ -239,7 +239,7 @@ test("the story of an abandoned cas shows what its node did instead", () => {
   run.readStore("n0", 3);
   run.explainFinalRead("n0", 3);
   const { steps = [] } = run.diagnose(checkCounter).find(({ kind }) => kind === "wrong-total")?.story ?? {};
-  const afterMark = steps.slice(steps.findIndex(({ isGuilty }) => isGuilty) + 1);
+  const afterMark = steps.slice(steps.findIndex(({ isRootCause }) => isRootCause) + 1);
   expect(afterMark.slice(0, 3).map(({ sentence }) => sentence)).toEqual([
     'n1 asks lin-kv for "total"',
     'lin-kv replies to n1 that "total" is 3',
@@ -255,7 +255,7 @@ test("the story of a node that stored too little marks the update of the first a
   run.explainFinalRead("n0", 3);
   const { steps = [] } = run.diagnose(checkCounter).find(({ kind }) => kind === "wrong-total")?.story ?? {};
   expect(steps[0]?.sentence).toMatch(/to add 4$/);
-  expect(steps.find(({ isGuilty }) => isGuilty)).toMatchObject({ node: "n0", to: "lin-kv" });
+  expect(steps.find(({ isRootCause }) => isRootCause)).toMatchObject({ node: "n0", to: "lin-kv" });
 });
 
 describe("equal sums", () => {

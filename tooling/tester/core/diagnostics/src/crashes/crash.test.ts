@@ -126,7 +126,7 @@ describe("a Rust panic whose backtrace is longer than the lines that an exit kee
   });
 });
 
-test("the quotation of a Go panic includes the line in the author's code", () => {
+test("the quotation of a Go panic includes the line in the user's code", () => {
   const stderr = [
     "panic: boom",
     "[signal SIGSEGV]",

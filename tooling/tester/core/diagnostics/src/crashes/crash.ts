@@ -127,7 +127,7 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
     at,
     node,
     ...(visit && { visit }),
-    ...(call === undefined ? { isGuilty: true } : { isWrong: true }),
+    ...(call === undefined ? { isRootCause: true } : { isWrong: true }),
   };
   return {
     headline:

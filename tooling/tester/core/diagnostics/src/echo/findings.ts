@@ -26,7 +26,7 @@ function buildMismatchCase(run: Run, call: CompletedCall): FindingCase {
   const { invocation, completion } = call;
   const node = findReplyingNode(run, completion);
   const echo = readEcho(run, completion);
-  const wrongReply = replyStep(run, completion, { isWrong: true, isGuilty: true });
+  const wrongReply = replyStep(run, completion, { isWrong: true, isRootCause: true });
   return buildCase({
     headline: phrase("echo-mismatch", { node, text: historyValue(invocation.value), echo }),
     steps: [requestStep(run, completion), focusStep(run, wrongReply, { on: "echo" })],
@@ -41,7 +41,7 @@ function buildRefusalCase(run: Run, call: CompletedCall): FindingCase {
       node: findReplyingNode(run, completion),
       text: historyValue(invocation.value),
     }),
-    steps: [requestStep(run, completion), replyStep(run, completion, { isWrong: true, isGuilty: true })],
+    steps: [requestStep(run, completion), replyStep(run, completion, { isWrong: true, isRootCause: true })],
     ...locateCall(run, call),
   });
   const refusal = describeErrorOutcome(run, completion);

@@ -28,7 +28,7 @@ test("no finding blames a fault if the run fails without it", () => {
   const stories = applyExperiments(runOfEvents(run.events), findings, experiments).map(({ story }) => story);
   const because = [{ id: "fails-without-faults" }];
   expect(stories.map(({ phrases }) => phrases)).toMatchObject([{ because }, { because }]);
-  expect(stories.flatMap(({ steps }) => steps).some(({ isGuilty }) => isGuilty)).toBe(false);
+  expect(stories.flatMap(({ steps }) => steps).some(({ isRootCause }) => isRootCause)).toBe(false);
 });
 
 test.each([

@@ -11,7 +11,7 @@ export function blamesFault(run: Run, { steps }: Story): boolean {
   // on that loss.
   const followsLoss =
     steps.some(({ precedesSilence }) => precedesSilence) && steps.some(({ role }) => role === "lost");
-  return followsLoss || steps.some((step) => step.isGuilty === true && showsFault(run, step));
+  return followsLoss || steps.some((step) => step.isRootCause === true && showsFault(run, step));
 }
 
 /** Whether a story shows a dropped message or an injected fault, even if only as context. */
@@ -38,7 +38,7 @@ export function withdrawDiagnosis(finding: Finding): Finding {
     story: {
       ...story,
       because: render(because),
-      steps: story.steps.map(({ isGuilty: _, precedesSilence: __, ...step }) => step),
+      steps: story.steps.map(({ isRootCause: _, precedesSilence: __, ...step }) => step),
       phrases: { ...story.phrases, because },
     },
   };

@@ -8,7 +8,7 @@ import { getTraits } from "./traits.ts";
 export function hasProvenCause(finding: Finding): boolean {
   const { kind, signature, story } = finding;
   if (getTraits(finding).question !== null || story.failedAt !== undefined) return true;
-  if (story.steps.some(({ isGuilty, isWrong }) => isGuilty === true && isWrong !== true)) return true;
+  if (story.steps.some(({ isRootCause, isWrong }) => isRootCause === true && isWrong !== true)) return true;
   // The node's error reply states the cause.
   if (kind === "echo-refused") return true;
   return namesCause(kind, signature);

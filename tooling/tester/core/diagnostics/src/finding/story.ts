@@ -6,7 +6,7 @@
  *
  *     role       sentence                                              marks
  *     request    c1 sends value 5 to n0                                gives: ["n0"]
- *     lost       n0 sends the value to n1, but the message is lost     isGuilty
+ *     lost       n0 sends the value to n1, but the message is lost     isRootCause
  *     answer     c2 reads from n1: value 5 is missing                  takes: ["n1"], isWrong
  *
  * Stories are printed by `--json`, so their field names and roles are a public format. They are declared with
@@ -131,7 +131,7 @@ export type StoryStep = {
    * Marks the root cause: the step that `because` blames, such as a lost message. If the mistake is inside a
    * node, it is the first wrong reply. A story has at most one.
    */
-  readonly isGuilty?: boolean;
+  readonly isRootCause?: boolean;
   /**
    * Set on the root-cause step if this was the last relevant message that the receiver handled before going
    * silent.

@@ -26,7 +26,7 @@ export function explainInventedCommits({
       advice: phrase("advice-list-what-was-committed"),
       steps: [
         ...context.map((message) => messageStep(run, message)),
-        focusStep(run, messageStep(run, reply, { isWrong: true, isGuilty: true }), {
+        focusStep(run, messageStep(run, reply, { isWrong: true, isRootCause: true }), {
           on: "listed-offset",
           key,
         }),

@@ -132,7 +132,7 @@ function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): Finding
   const context = [commit.request, commit.reply, listing.request];
   const messages = [...context, reply].map(({ id }) => id);
   // The history omits these offsets, so read them from the message.
-  const wrong = focusStep(run, messageStep(run, reply, { isWrong: true, isGuilty: true }), {
+  const wrong = focusStep(run, messageStep(run, reply, { isWrong: true, isRootCause: true }), {
     on: "listed-offset",
     key,
   });

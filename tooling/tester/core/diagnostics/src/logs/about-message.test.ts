@@ -24,7 +24,9 @@ const TRACEBACK = [
 function quote({ events }: RunBuilder, ids: readonly number[], stated: readonly Phrase[] = []): string[] {
   const run = runOfEvents(events);
   const messages = ids.flatMap((id) => run.messages.get(id) ?? []);
-  const steps = messages.map((message) => messageStep(run, message, { isGuilty: message.id === ids.at(-1) }));
+  const steps = messages.map((message) =>
+    messageStep(run, message, { isRootCause: message.id === ids.at(-1) }),
+  );
   const quotes = addLogQuotes(run, {}, steps, stated, []);
   const raw = readRawTrace(events, () => []);
   expect(quotes.flatMap((fact) => verifyFact(fact, raw))).toEqual([]);

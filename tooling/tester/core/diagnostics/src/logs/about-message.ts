@@ -104,7 +104,7 @@ function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase
  * earlier inputs instead. The bug may be in the handler of any of those inputs.
  */
 function findEntries(run: Run, steps: readonly Step[]): readonly LogEntry[] {
-  const marked = steps.find(({ isGuilty }) => isGuilty);
+  const marked = steps.find(({ isRootCause }) => isRootCause);
   if (marked === undefined) return [];
   const getMessage = ({ message }: Step) => (message === undefined ? undefined : run.messages.get(message));
   const markedMessage = getMessage(marked);

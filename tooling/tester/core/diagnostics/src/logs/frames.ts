@@ -14,7 +14,7 @@ export interface Frame {
 }
 
 export interface PrintedFrame extends Frame {
-  readonly owner: "author" | "helper" | "library";
+  readonly owner: "user" | "helper" | "library";
   /** The indexes of the lines that make up the frame. */
   readonly indexes: readonly number[];
   readonly source?: string;
@@ -134,7 +134,7 @@ export function readFrames(
 
 export function findOwner({ library, helper }: FrameFormat, frame: string): PrintedFrame["owner"] {
   if (library.test(frame)) return "library";
-  return helper?.test(frame) ? "helper" : "author";
+  return helper?.test(frame) ? "helper" : "user";
 }
 
 /** @param pattern - has the groups `file` and `line`, and on the JVM `package` */

@@ -30,7 +30,7 @@ counter/internal/server.New()
     "/me/internal/server/server.go:31",
   ],
   [
-    "Go, below the author's copy of the Maelstrom library",
+    "Go, below the user's copy of the Maelstrom library",
     `panic: no such handler
 
 goroutine 1 [running]:
@@ -99,7 +99,7 @@ Caused by: java.lang.IndexOutOfBoundsException: Index 1 out of bounds for length
     "Node.java:2",
   ],
   [
-    "Java, where only the wrapping error has a frame of the author's",
+    "Java, where only the wrapping error has a frame of the user's",
     `Exception in thread "main" java.lang.RuntimeException: handler failed
 \tat Node.main(Node.java:9)
 Caused by: java.util.concurrent.TimeoutException
@@ -198,7 +198,7 @@ SyntaxError: Unexpected token '='
     "node.rb:1",
   ],
   [
-    "Rust, in the library of the author's own crate",
+    "Rust, in the library of the user's own crate",
     `thread 'main' panicked at src/lib.rs:2:48:
 a body
 stack backtrace:
@@ -229,7 +229,7 @@ TypeError: Object of type set is not JSON serializable`,
   ["an error without a stack trace", "starting\nError: no such peer", "Error: no such peer", null],
 ];
 
-test.each(CASES)("finds the error and the author's frame: %s", (_, stderr, message, place) => {
+test.each(CASES)("finds the error and the user's frame: %s", (_, stderr, message, place) => {
   const error = findLoggedError(stderr.split("\n"));
   expect(error?.message).toBe(message);
   expect(error?.frame && `${error.frame.file}:${error.frame.line}`).toBe(place);

@@ -65,7 +65,7 @@ function parseLastTrace(lines: readonly string[]): ParsedError | undefined {
 
 function toLoggedError({ index, message, frames }: ParsedError, lines: readonly string[]): LoggedError {
   const isInProject = frames.some(({ owner }) => owner !== "library");
-  const frame = frames.find(isAuthors);
+  const frame = frames.find(isUserCode);
   const quoted = frame ?? frames[0];
   const isShown = (other: number) =>
     quoted === undefined
@@ -95,8 +95,8 @@ export function omitBacktraces(stderr: readonly string[]): readonly string[] {
   return kept;
 }
 
-function isAuthors({ owner }: PrintedFrame): boolean {
-  return owner === "author";
+function isUserCode({ owner }: PrintedFrame): boolean {
+  return owner === "user";
 }
 
 /** Parse at most this many lines per stack trace, because ordinary log output may follow it. */
@@ -261,9 +261,9 @@ function parsePythonTraceback(printed: readonly string[]): ParsedError | null {
   // One error can trigger more errors inside a library, for example when asyncio cancels its tasks. Prefer
   // the traceback that reaches user code.
   const isChained = PYTHON_CHAIN.test(lines[start - 1] ?? "");
-  if (!isChained || frames.some(isAuthors)) return { index, message, frames };
+  if (!isChained || frames.some(isUserCode)) return { index, message, frames };
   const original = parsePythonTraceback(lines.slice(0, start - 1));
-  return original?.frames.some(isAuthors) ? original : { index, message, frames };
+  return original?.frames.some(isUserCode) ? original : { index, message, frames };
 }
 
 function addSourceLine(frame: PrintedFrame, lines: readonly string[]): PrintedFrame {

@@ -172,7 +172,7 @@ describe("a history that contradicts a model", () => {
         { role: "request", operation: 0 },
         { role: "told", to: "lin-kv" },
         { role: "lost", to: "n0" },
-        { role: "answer", operation: 1, isGuilty: true },
+        { role: "answer", operation: 1, isRootCause: true },
       ]);
     });
 

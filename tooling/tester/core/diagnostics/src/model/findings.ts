@@ -154,7 +154,7 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const operations = failure === null ? calls : [failure, ...calls];
   const suspects: WitnessOperation[] = [];
   if (duplicate !== null && !calls.includes(duplicate.call)) suspects.push(describeCall(duplicate.call));
-  if (failure !== null) suspects.push(describeCall(failure, { isGuilty: true }));
+  if (failure !== null) suspects.push(describeCall(failure, { isRootCause: true }));
   for (const call of named)
     suspects.push({ ...describeCall(call), operation: findLastEventBefore(call, deadEnd) });
   const shown = describeCalls(calls).toSpliced(1, 0, ...suspects);

@@ -279,7 +279,7 @@ c4 had timed out after 5.0 s. Maelstrom ignores a node after its first late repl
     );
   });
 
-  test("a reply to the wrong client is not excused by a busy machine", () => {
+  test("a reply to the wrong client is not delayedByLoad by a busy machine", () => {
     const script = new Script();
     script.message(50, "c0", "n1", { type: "init", msg_id: 1 });
     script.operation(100, 4, "n1", "echo", "a", { at: 5_101, type: "info", error: keyword("net-timeout") });

@@ -152,7 +152,7 @@ test("an exception that has left the node running is named in place of advice on
   expect(reason).not.toMatch(OUTPUT_ADVICE);
 });
 
-test("names the author's frame of a crash at startup, and does not blame the machine for it", () => {
+test("names the user's frame of a crash at startup, and does not blame the machine for it", () => {
   const stderr = [
     "Traceback (most recent call last):",
     '  File "/me/node.py", line 4, in <module>',

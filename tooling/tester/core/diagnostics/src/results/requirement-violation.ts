@@ -51,7 +51,7 @@ export function explainRequirementViolation(
  */
 export function hasExecution({ kind, story }: Finding): boolean {
   if (kind !== "missed-limit") return kind === "disqualified";
-  return story.failedAt !== undefined || story.steps.some(({ isGuilty }) => isGuilty);
+  return story.failedAt !== undefined || story.steps.some(({ isRootCause }) => isRootCause);
 }
 
 function showCase(run: Run, violation: RequirementViolation): Omit<FindingCase, "headline"> {

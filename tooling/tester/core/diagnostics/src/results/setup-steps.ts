@@ -19,7 +19,7 @@ const SETUP_TYPES: readonly string[] = ["init", "topology"];
  */
 export function listFailedSetupSteps(run: Run): readonly StoryStep[] {
   const exception = findSetupException(run);
-  const thrownStep = exception && renderStep(run, { ...throwStep(exception), isGuilty: true });
+  const thrownStep = exception && renderStep(run, { ...throwStep(exception), isRootCause: true });
   if (thrownStep?.visit !== undefined) return [thrownStep];
   const [fault] = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
   const faultSteps = fault?.story.steps ?? [];

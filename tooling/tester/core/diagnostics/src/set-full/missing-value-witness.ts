@@ -73,7 +73,9 @@ export function buildMissingValueWitness(
   const drops: WitnessOperation[] = [];
   if (read !== undefined) {
     const drop = describeRead(flow.run, read, value, false);
-    drops.push(cause.faultSteps === undefined ? { ...drop, reply: { ...drop.reply, isGuilty: true } } : drop);
+    drops.push(
+      cause.faultSteps === undefined ? { ...drop, reply: { ...drop.reply, isRootCause: true } } : drop,
+    );
   }
   // Omit the cited read requests, because the step for each reply already names the client.
   const cited = (cause.cited ?? []).filter(

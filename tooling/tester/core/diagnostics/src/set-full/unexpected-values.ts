@@ -54,7 +54,7 @@ export function explainUnexpectedValues(
 function explainValue(run: Run, { kind, value, read, add }: UnexpectedValue): FindingCase {
   const { completion } = read;
   const node = run.operationEvents.get(completion.index)?.node ?? null;
-  const steps = [replyStep(run, completion, { isWrong: true, isGuilty: true })];
+  const steps = [replyStep(run, completion, { isWrong: true, isRootCause: true })];
   if (add !== undefined) steps.push(requestStep(run, add.invocation));
   if (add?.completion?.type === "fail") steps.push(replyStep(run, add.completion));
 

@@ -84,7 +84,7 @@ describe("requests that fail from the start", () => {
     refuse(run, "n0", "read", "not a leader");
     const [finding] = checkStats(runOfEvents(run.events)).findings;
     expect(finding?.story.because.includes("no node sent another a message")).toBe(!retries);
-    expect(finding?.story.steps.find(({ isGuilty }) => isGuilty)?.message === lost).toBe(!retries);
+    expect(finding?.story.steps.find(({ isRootCause }) => isRootCause)?.message === lost).toBe(!retries);
   });
 
   test("are counted only before the final phase if one succeeds in that phase", () => {

@@ -57,7 +57,8 @@ function explainNeverOk(
   const example = late?.failure ?? first;
   const explanation = explainFailedOperation(run, example);
   const exchange = late?.exchange ?? [];
-  const hasCause = explanation.lines !== undefined || explanation.steps.some(({ isGuilty }) => isGuilty);
+  const hasCause =
+    explanation.lines !== undefined || explanation.steps.some(({ isRootCause }) => isRootCause);
   const stall = exchange.length === 0 || hasCause ? undefined : explainStall(run, example);
 
   const type = example.f;

@@ -96,7 +96,7 @@ function annotateOutcome<S extends Step>(run: Run, drawn: S): S {
     areSomeIgnored && typeof msgId === "number" ? addClause(drawn, "step-with-msg-id", { msgId }) : drawn;
   const outcome = classifyOutcome(run, message);
   // The cause already says that this reply was stale.
-  if (outcome === "stale" && drawn.isGuilty) return step;
+  if (outcome === "stale" && drawn.isRootCause) return step;
   return outcome === undefined ? step : addClause(step, "step-with-outcome", { to: message.dest, outcome });
 }
 

@@ -93,8 +93,8 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
  * a different key, and we cannot trace the call to `operation`.
  */
 function isBesideThePoint(run: Run, call: SendEvent, operation: Operation, steps: readonly Step[]): boolean {
-  const guilty = steps.find(({ isGuilty }) => isGuilty);
-  const blamed = guilty && findServiceCall(run, findStepMessage(run, guilty));
+  const rootCause = steps.find(({ isRootCause }) => isRootCause);
+  const blamed = rootCause && findServiceCall(run, findStepMessage(run, rootCause));
   if (blamed === undefined || blamed.type === "read" || !isService(call.dest)) return false;
   if (nameEntry({ request: call }) === nameEntry(blamed)) return false;
   return findTrigger(run, call) !== exchangeOf(run, operation.index).request;

@@ -87,7 +87,7 @@ test("the step of a reply whose type is not a string shows its body as JSON", ()
 });
 
 test("words that are written beside a message make no step", () => {
-  const mark = (step: Step) => ({ ...step, isGuilty: true });
+  const mark = (step: Step) => ({ ...step, isRootCause: true });
   const reword = (step: Step, words: Phrase) => ({ ...step, phrase: words });
   const redirect = (step: Step) => ({ ...step, message: 7 });
   expectTypeOf(mark).returns.toExtend<Step>();

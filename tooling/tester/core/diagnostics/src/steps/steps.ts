@@ -4,7 +4,7 @@
  *
  *     const steps = [
  *       requestStep(run, add, { gives: ["n0"] }),
- *       messageStep(run, lostMessage, { isGuilty: true }),
+ *       messageStep(run, lostMessage, { isRootCause: true }),
  *       focusStep(run, replyStep(run, read, { isWrong: true }), { on: "element", element: 5 }),
  *     ];
  *
@@ -49,7 +49,7 @@ const QUOTED_LOG_FUNCTIONS: ReadonlySet<string> = new Set([
 
 const UNKNOWN_NODE = "a node";
 
-type Mark = "gives" | "takes" | "isWrong" | "isContradicted" | "isGuilty";
+type Mark = "gives" | "takes" | "isWrong" | "isContradicted" | "isRootCause";
 
 /**
  * The step fields that a caller may set. All other fields are derived from the run. They are typed as

@@ -55,7 +55,7 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
   const room = MAX_STEPS - own.length;
   const newStarts = listNew(starts);
   // If the story blames a kill and shows the restart, omit later kills, which would only distract.
-  const blamesKill = own.some(({ role, isGuilty }) => role === "killed" && isGuilty);
+  const blamesKill = own.some(({ role, isRootCause }) => role === "killed" && isRootCause);
   const restart = blamesKill ? own.findLast(({ role }) => role === "restarted") : undefined;
   const isLaterKill = ({ role, at }: Step): boolean =>
     (role === "killed" || role === "restarted") && restart !== undefined && at > restart.at;

@@ -142,7 +142,7 @@ function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[]
   for (const { sentence: _sentence, gives: _gives, takes: _takes, ...step } of story.steps) {
     const message = step.message === undefined ? undefined : run.messages.get(step.message);
     if (message === undefined || involvesClient(message)) steps.push(cite(step));
-    else if (step.isWrong === true || step.isGuilty === true || messages.includes(message.id))
+    else if (step.isWrong === true || step.isRootCause === true || messages.includes(message.id))
       steps.push(cite({ ...step, phrase: quotedStep(run, message).phrase }));
   }
   return steps;

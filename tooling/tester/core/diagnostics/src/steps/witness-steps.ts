@@ -53,15 +53,15 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
     const step = drawn ?? showMessage(run, witness, message);
     if (message !== rootCause) return step;
     return cause?.endsInSilence
-      ? { ...step, isGuilty: true, precedesSilence: true }
-      : { ...step, isGuilty: true };
+      ? { ...step, isRootCause: true, precedesSilence: true }
+      : { ...step, isRootCause: true };
   }
   const symptomStep = symptom === undefined || "role" in symptom ? symptom : drawMessage(symptom);
   const steps = [
     ...leadSteps,
     ...events,
     ...(symptomStep === undefined ? [] : [{ ...symptomStep, isWrong: true }]),
-    ...(fault === undefined ? [] : [{ ...fault, isGuilty: true }, ...laterFaults]),
+    ...(fault === undefined ? [] : [{ ...fault, isRootCause: true }, ...laterFaults]),
     ...[...(rootCause === undefined ? [] : [rootCause]), ...cited].map(drawMessage),
     ...otherSteps.flat(),
     ...messages.map(drawMessage),

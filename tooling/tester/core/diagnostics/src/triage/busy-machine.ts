@@ -7,15 +7,15 @@ import type { Finding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /**
- * @param excused the late replies that do not count as node errors
+ * @param delayedByLoad the late replies that do not count as node errors
  * @param lateness the longest delay of the tester's own timers
  */
 export function explainBusyMachine(
   run: Run,
-  excused: ReadonlySet<NodeFaultEvent>,
+  delayedByLoad: ReadonlySet<NodeFaultEvent>,
   lateness: Nanoseconds,
 ): readonly Finding[] {
-  const { lateReplies, timeouts } = findStallEffects(run, excused, lateness);
+  const { lateReplies, timeouts } = findStallEffects(run, delayedByLoad, lateness);
   const at = lateReplies[0]?.at ?? timeouts[0]?.time;
   if (at === undefined) return [];
   return buildFindings(run, "busy-machine", "warning", [

@@ -86,7 +86,7 @@ describe("a node that falls silent", () => {
     const unread = run.wait(100).send("n0", "n1", { type: "tell", value: 2 });
     run.timeOut(add);
     const steps = explainMissingReplies(runOfEvents(run.events))[0]?.story.steps ?? [];
-    expect(steps.find(({ isGuilty }) => isGuilty)?.message).toBe(isMarked ? fatal : undefined);
+    expect(steps.find(({ isRootCause }) => isRootCause)?.message).toBe(isMarked ? fatal : undefined);
     expect(steps.map(({ message }) => message)).toContain(fatal);
     expect(steps.map(({ message }) => message)).not.toContain(unread);
   });

@@ -203,7 +203,9 @@ test("retries that never wait for a reply are counted", () => {
 
 function listStormSteps(run: RunBuilder): readonly string[] {
   const storm = run.diagnose(checkSetFull).find(({ kind }) => kind === "flood");
-  return (storm?.story.steps ?? []).map(({ sentence, isGuilty }) => (isGuilty ? `${sentence} !` : sentence));
+  return (storm?.story.steps ?? []).map(({ sentence, isRootCause }) =>
+    isRootCause ? `${sentence} !` : sentence,
+  );
 }
 
 test("a loop whose cas is refused shows what is stored, the cas and its refusal", () => {
@@ -292,7 +294,7 @@ test("a storm leads a reply that the library has refused, as it would lead one t
 function summarizeStorm(run: RunBuilder) {
   const { story } = run.diagnose(checkSetFull).find(({ kind }) => kind === "flood") ?? expect.unreachable();
   const marked = runOfEvents(run.events).messages.get(
-    story.steps.find(({ isGuilty }) => isGuilty)?.message ?? -1,
+    story.steps.find(({ isRootCause }) => isRootCause)?.message ?? -1,
   );
   return { facts: story.phrases.because.map(({ id }) => id), marked: marked && typeOf(marked) };
 }

@@ -274,7 +274,7 @@ describe("a missing reply", () => {
     ]);
   });
 
-  test("after a handler's thread threw shows the frame in the author's code", () => {
+  test("after a handler's thread threw shows the frame in the user's code", () => {
     const run = new RunBuilder();
     const call = run.call("n0", { type: "generate" });
     run.log(

@@ -140,7 +140,7 @@ function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException
   const { at } = uncaught;
   const step = throwStep(uncaught);
   const exchange = [request, reply].filter((message) => message !== undefined);
-  const markedThrow = { events: [{ ...step, isGuilty: true }], messages: exchange };
+  const markedThrow = { events: [{ ...step, isRootCause: true }], messages: exchange };
   if (step.visit !== undefined) return { steps: listWitnessSteps(run, markedThrow) };
 
   // The stack contains no user code, so locate the failing code through the reply or the failed call instead.

@@ -21,7 +21,7 @@ test("a poll that passes a record on its way from a peer has that message as its
   run.poll("n1", [...earlier, skipped, last]);
 
   const steps = run.diagnose()[0]?.story.steps ?? [];
-  expect(steps.find(({ isGuilty }) => isGuilty)?.message).toBe(copy);
+  expect(steps.find(({ isRootCause }) => isRootCause)?.message).toBe(copy);
 });
 
 /** n0 counts each key's records in lin-kv, and stores each record under a name of its own. */

@@ -35,7 +35,7 @@ test("names only the reader if another node stayed up", () => {
 test("marks none of several kills, after each of which the node may have caught up", () => {
   const story = explainLoss(9, ["n0"]);
   expect(story?.because).toMatch(/^n0 went down 2 times in between, from [\d.]+ s to [\d.]+ s\.$/);
-  expect(story?.steps.find(({ isGuilty }) => isGuilty)?.role).toBe("answer");
+  expect(story?.steps.find(({ isRootCause }) => isRootCause)?.role).toBe("answer");
 });
 
 test("blames no kill for a record that a service may hold", () => {

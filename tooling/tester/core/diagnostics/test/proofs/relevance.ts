@@ -63,7 +63,8 @@ export function findLaterSteps(steps: readonly StoryStep[], raw: RawTrace): read
   const problems: string[] = [];
   for (const step of steps) {
     const message = raw.messages.find(({ id }) => id === step.message);
-    if (message === undefined || step.role !== "told" || step.isGuilty || step.gives !== undefined) continue;
+    if (message === undefined || step.role !== "told" || step.isRootCause || step.gives !== undefined)
+      continue;
     const isLater = step.to === failure.node && raw.timeAt(message.arrivalPosition) > failure.at;
     const isPartOfOperation = handlers.has(step.node) || message.body.in_reply_to !== undefined;
     if (isLater && !isPartOfOperation) problems.push(`Later than the failure: ${step.sentence}`);
@@ -84,7 +85,7 @@ export function findUnrelatedSteps(steps: readonly StoryStep[], raw: RawTrace): 
   for (const step of steps.slice(start)) {
     const message = raw.messages.find(({ id }) => id === step.message);
     if (message === undefined || !isNode(message.src) || !isNode(message.dest)) continue;
-    if (reached.has(step.node) || step.isGuilty) reached.add(message.dest);
+    if (reached.has(step.node) || step.isRootCause) reached.add(message.dest);
     else problems.push(`Unrelated to the request: ${step.sentence}`);
   }
   return problems;

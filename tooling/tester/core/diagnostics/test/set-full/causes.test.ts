@@ -68,7 +68,7 @@ test("marks the gossip that a node left a value out of", () => {
   const stories = SEEDS.flatMap(
     (seed) => diagnose({ createNode: queueingNode("skips-the-first") }, seed)[0]?.story ?? [],
   );
-  const rootCauses = stories.map(({ steps }) => steps.find(({ isGuilty }) => isGuilty)?.phrase.id);
+  const rootCauses = stories.map(({ steps }) => steps.find(({ isRootCause }) => isRootCause)?.phrase.id);
   expect(rootCauses).toContain("step-sends-without");
 });
 
@@ -92,7 +92,7 @@ test("shows the lost message of a node that encodes its values, and does not say
     'n1 had value 5, but its "update" message to n0 was lost to a partition. ' +
       "The values in these messages could not be decoded.",
   );
-  expect(story?.steps.find(({ isGuilty }) => isGuilty)?.role).toBe("lost");
+  expect(story?.steps.find(({ isRootCause }) => isRootCause)?.role).toBe("lost");
 });
 
 test.each([
@@ -134,7 +134,7 @@ test("blames the kills that destroyed both copies, and not one from which the no
     { id: "killed-in-between", params: { node: "n1", at: second?.at } },
     { id: "holders-killed", params: { nodes: ["n0"], lastAt: third?.at } },
   ]);
-  expect(kills.filter(({ isGuilty }) => isGuilty)).toEqual([second]);
+  expect(kills.filter(({ isRootCause }) => isRootCause)).toEqual([second]);
 });
 
 test.each([
@@ -259,7 +259,7 @@ test.each([
     readSet(run.wait(9000), "n0", [1]);
     readSet(run, "n1", [1, 2]);
     const steps = diagnoseEvents(run.events)[0]?.story.steps;
-    expect(steps?.find(({ isGuilty }) => isGuilty)?.sentence).toBe(marked);
+    expect(steps?.find(({ isRootCause }) => isRootCause)?.sentence).toBe(marked);
   },
 );
 
@@ -274,7 +274,9 @@ test("does not mark an acknowledgement of a message that had no msg_id", () => {
     run.send("n2", "n0", { type: "ping" });
     run.send("n0", "n2", { type: "ping_ok", in_reply_to: 0 });
   });
-  expect(story?.steps.filter(({ isGuilty }) => isGuilty)).toMatchObject([{ role: "answer", node: "n0" }]);
+  expect(story?.steps.filter(({ isRootCause }) => isRootCause)).toMatchObject([
+    { role: "answer", node: "n0" },
+  ]);
 });
 
 test("counts the lost messages with a value, and shows where their sender sent it afterwards", () => {
@@ -302,7 +304,7 @@ test("does not deny another node's later attempt, which was lost too", () => {
 describe("the steps", () => {
   test("show the kill as the root cause, and the restart", () => {
     const steps = diagnose({ createNode: queueingNode(), hasRestart: true }, 1)[0]?.story.steps ?? [];
-    expect(steps.find(({ isGuilty }) => isGuilty)?.sentence).toBe("n0 is killed");
+    expect(steps.find(({ isRootCause }) => isRootCause)?.sentence).toBe("n0 is killed");
     expect(steps.map(({ role }) => role)).toContain("restarted");
   });
 });

@@ -105,7 +105,7 @@ describe.each(Object.entries(READABLE_FORMATS))("values in %s", (_, format) => {
   test("get a root cause in every case", () => {
     const cases = [1, 2, 3, 4, 5].flatMap((seed) => listCases(generateLossyGossip(format, seed)));
     expect(cases.length).toBeGreaterThan(10);
-    expect(cases.filter(({ steps }) => !steps.some(({ isGuilty }) => isGuilty))).toEqual([]);
+    expect(cases.filter(({ steps }) => !steps.some(({ isRootCause }) => isRootCause))).toEqual([]);
   });
 });
 

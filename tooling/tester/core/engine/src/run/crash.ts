@@ -8,7 +8,7 @@ import type { TestOptions } from "../options/resolved-options.ts";
 import { findVirtualTimeFeature } from "../options/virtual-time-features.ts";
 import type { ListEvents } from "./monitors.ts";
 import type { RunOutcome } from "./outcome.ts";
-import type { Crash, CrashStop, OverBudget, Recording } from "./recording.ts";
+import type { Crash, CrashStop, OverBudget, SimulationOutput } from "./simulation-output.ts";
 import { findUnsupportedCall } from "./unsupported-calls.ts";
 import { maySendWallTime } from "./wall-clock-day.ts";
 
@@ -41,7 +41,10 @@ function toRunError(thrown: unknown): RunError {
 }
 
 /** Completes a crash with what the whole trace shows, such as the nodes' logged errors. */
-export function concludeCrash({ events, wallClockDay }: Recording, stop: CrashStop | OverBudget): RunOutcome {
+export function concludeCrash(
+  { events, wallClockDay }: SimulationOutput,
+  stop: CrashStop | OverBudget,
+): RunOutcome {
   const run = runOfEvents(events);
   const crash =
     stop.kind === "crash"

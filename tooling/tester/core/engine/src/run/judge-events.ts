@@ -7,19 +7,19 @@ import { buildTestCommand } from "../options/command-line.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { blameVirtualTime, createCrashedOutcome } from "./crash.ts";
 import { dropInterruptedExits } from "./interrupted-exits.ts";
-import { hasExcusedDelay, judgeRun } from "./judge-run.ts";
+import { hasDelayFromLoad, judgeRun } from "./judge-run.ts";
 import type { RunOutcome, RunResult } from "./outcome.ts";
 import { readRecordedChecks } from "./recorded-checks.ts";
-import type { Recording, RunEnding } from "./recording.ts";
 import { getWorkload, type RunConfig } from "./simulation-config.ts";
+import type { RunEnding, SimulationOutput } from "./simulation-output.ts";
 import { decideStatus, hasFailed } from "./status.ts";
 import { findUnsupportedCall } from "./unsupported-calls.ts";
 import { maySendWallTime } from "./wall-clock-day.ts";
 
 export type JudgeConfig = Omit<RunConfig, "environment">;
 
-export async function judgeEvents(given: JudgeConfig, recording: Recording): Promise<RunOutcome> {
-  const { events: recorded, stopReason, hasDelayedMessages } = recording;
+export async function judgeEvents(given: JudgeConfig, output: SimulationOutput): Promise<RunOutcome> {
+  const { events: recorded, stopReason, hasDelayedMessages } = output;
   // A monitor's stop is judged like the caller's interruption.
   const isStoppedByMonitor = stopReason !== null && "text" in stopReason;
   const config = isStoppedByMonitor ? { ...given, signal: AbortSignal.abort(stopReason.text) } : given;
@@ -28,7 +28,7 @@ export async function judgeEvents(given: JudgeConfig, recording: Recording): Pro
   const events = closingEvents.length === 0 ? recorded : [...recorded, ...closingEvents];
   // An interrupted run gets no verdict, so a long search would be wasted.
   const monitor = { aborted: () => config.signal?.aborted === true, ...(await config.beforeJudging?.()) };
-  const judged = buildResult(config, events, monitor, recording);
+  const judged = buildResult(config, events, monitor, output);
   const isFailure = hasFailed(judged.status) || isStoppedByMonitor;
   const call = isFailure ? findUnsupportedCall(judged.run, "run") : null;
   if (call !== null) return createCrashedOutcome(events, call.explanation, blameVirtualTime(call.need));
@@ -93,7 +93,7 @@ function buildResult(
     figuresEnd: verdict.verdict.figuresEnd,
     interrupted,
     ...(verdict.wasSuspended && { wasSuspended: true }),
-    ...(!verdict.wasSuspended && hasExcusedDelay(run, verdict.verdict) && { hasExcusedDelay: true }),
+    ...(!verdict.wasSuspended && hasDelayFromLoad(run, verdict.verdict) && { hasDelayFromLoad: true }),
     ...(fatalMistake !== undefined && { fatalMistake }),
     workloadFile: options.workloadFile,
     again: config.again ?? buildTestCommand(options, seed),

@@ -25,7 +25,7 @@ import {
   type TraceHeader,
 } from "@gossip-glomers/trace";
 import { findOfficialTest } from "../options/official-tests.ts";
-import { isExcusedInScript } from "../script/excuses.ts";
+import { isExemptInScript } from "../script/exemptions.ts";
 import { listUnfiredLines } from "../script/unfired-faults.ts";
 import { computePatience } from "../workloads/final-phase.ts";
 import { workloadNames } from "../workloads/names.ts";
@@ -137,8 +137,8 @@ function runCheckers(
   const { isAnswer, isRefusal } = workload;
   const isScripted = checks.hasScriptedOperations === true;
   const hasScriptedFaults = isScripted && hasFaults(run);
-  const isExcused = (completion: Operation): boolean =>
-    isScripted && isExcusedInScript(run, completion, hasScriptedFaults);
+  const isExempt = (completion: Operation): boolean =>
+    isScripted && isExemptInScript(run, completion, hasScriptedFaults);
   const finalPhaseRules = {
     ...workload.finalPhase,
     // A follower that refuses requests is not totally available.
@@ -150,7 +150,7 @@ function runCheckers(
     ...checks,
     // Only the checkers of sets and counters read this. The default model is for transactions.
     forbidsStaleReads: checks.consistencyModels.includes("linearizable"),
-    isExcused,
+    isExempt,
     isOfficialTest: checks.header !== undefined && findOfficialTest(checks.header) !== undefined,
     ...(isAnswer && { isAnswer }),
     ...(isRefusal && { isRefusal }),
@@ -162,9 +162,9 @@ function runCheckers(
 }
 
 /** Whether a stall of the machine may have caused a late reply or a timeout. */
-export function hasExcusedDelay(run: Run, { nodeFaults: { analysis } }: RunVerdict): boolean {
+export function hasDelayFromLoad(run: Run, { nodeFaults: { analysis } }: RunVerdict): boolean {
   if (analysis?.kind !== "node-faults") return false;
-  const { lateReplies, timeouts } = findStallEffects(run, analysis.excused, analysis.lateness);
+  const { lateReplies, timeouts } = findStallEffects(run, analysis.delayedByLoad, analysis.lateness);
   return lateReplies.length > 0 || timeouts.length > 0;
 }
 

@@ -1,6 +1,6 @@
 import { broadcast, type Node } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
-import { inVirtualTime, parseTestArguments, type RunConfig, recordRun } from "../index.ts";
+import { collectSimulationOutput, inVirtualTime, parseTestArguments, type RunConfig } from "../index.ts";
 
 const options = parseTestArguments(
   "-w broadcast --module any --node-count 2 --time-limit 2 --rate 50".split(" "),
@@ -36,6 +36,12 @@ test.each<[string, typeof bounce, Partial<RunConfig>, string | undefined]>([
   ],
 ])("%s", async (_, server, limits, kind) => {
   const environment = inVirtualTime(server);
-  const { stopReason } = await recordRun({ options, seed: 1, environment, limitsStorms: true, ...limits });
+  const { stopReason } = await collectSimulationOutput({
+    options,
+    seed: 1,
+    environment,
+    limitsStorms: true,
+    ...limits,
+  });
   expect(stopReason?.kind).toBe(kind);
 });

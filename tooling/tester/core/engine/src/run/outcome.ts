@@ -89,7 +89,7 @@ export interface RunResult {
   /** Set if the run has no verdict because it was suspended. Its traffic and delays then prove nothing. */
   readonly wasSuspended?: boolean;
   /** Set if a late reply or a timeout was blamed on a busy machine. */
-  readonly hasExcusedDelay?: boolean;
+  readonly hasDelayFromLoad?: boolean;
   /** Set if a node's mistake has ended the run early. The verdict is about the run up to then. */
   readonly fatalMistake?: FatalMistake | undefined;
   /** The command line that repeats the run. */

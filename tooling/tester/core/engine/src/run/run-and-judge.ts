@@ -11,19 +11,19 @@ import type { TraceEvent } from "@gossip-glomers/trace";
 import { concludeCrash, createCrashedOutcome, qualifyRealTimeAdvice } from "./crash.ts";
 import { type JudgeConfig, judgeEvents } from "./judge-events.ts";
 import type { RunOutcome } from "./outcome.ts";
-import type { Recording } from "./recording.ts";
 import { detectSharedState } from "./shared-state.ts";
 import { simulateRun } from "./simulate-run.ts";
 import type { RunConfig } from "./simulation-config.ts";
+import type { SimulationOutput } from "./simulation-output.ts";
 
 /** @throws {WorkloadError} if the workload's own code is at fault, in which case there is no verdict */
 export async function runAndJudge(config: RunConfig): Promise<RunOutcome> {
-  const recording = await recordRun(config);
-  return judgeRecording(config, recording);
+  const output = await collectSimulationOutput(config);
+  return judgeSimulation(config, output);
 }
 
 /** Simulates a run until it completes or something stops it, and keeps its events. */
-export async function recordRun(config: RunConfig): Promise<Recording> {
+export async function collectSimulationOutput(config: RunConfig): Promise<SimulationOutput> {
   const events: TraceEvent[] = [];
   function write(event: TraceEvent): void {
     events.push(event);
@@ -34,14 +34,14 @@ export async function recordRun(config: RunConfig): Promise<Recording> {
 }
 
 /** Gives the checkers' verdict on a recording, or explains why it has none. */
-export async function judgeRecording(config: JudgeConfig, recording: Recording): Promise<RunOutcome> {
-  const { events, stopReason } = recording;
+export async function judgeSimulation(config: JudgeConfig, output: SimulationOutput): Promise<RunOutcome> {
+  const { events, stopReason } = output;
   // Give no verdict if the nodes share variables. Such nodes could pass in this simulation, but would fail as
   // separate processes.
   const sharedState = config.mayShareState === true ? detectSharedState(events, config.options.nodes) : null;
   if (sharedState !== null) return createCrashedOutcome(events, sharedState);
   if (stopReason?.kind === "crash" || stopReason?.kind === "budget")
-    return qualifyRealTimeAdvice(concludeCrash(recording, stopReason), config.options);
+    return qualifyRealTimeAdvice(concludeCrash(output, stopReason), config.options);
   // The diagnostics run later, when a caller first reads the findings.
-  return qualifyRealTimeAdvice(await judgeEvents(config, recording), config.options);
+  return qualifyRealTimeAdvice(await judgeEvents(config, output), config.options);
 }

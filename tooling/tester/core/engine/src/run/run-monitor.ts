@@ -1,5 +1,5 @@
 import type { TraceEvent, TraceSink } from "@gossip-glomers/trace";
-import type { Interruption, OverBudget } from "./recording.ts";
+import type { Interruption, OverBudget } from "./simulation-output.ts";
 
 /** Watches a run's events, and aborts its signal once the run should stop. */
 export abstract class RunMonitor implements TraceSink {

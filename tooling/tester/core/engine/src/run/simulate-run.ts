@@ -5,11 +5,11 @@ import type { TraceEvent } from "@gossip-glomers/trace";
 import { WorkloadError } from "../workloads/define/workload-error.ts";
 import { describeCrash } from "./crash.ts";
 import { type ListEvents, Monitors } from "./monitors.ts";
-import type { RunEnding, StopReason } from "./recording.ts";
 import { buildSimulationConfig, type RunConfig } from "./simulation-config.ts";
+import type { RunEnding, StopReason } from "./simulation-output.ts";
 import { describeSuspension } from "./suspension.ts";
 
-/** Sends the events to `config.trace`. Unlike `recordRun`, it does not keep them. */
+/** Sends the events to `config.trace`. Unlike `collectSimulationOutput`, it does not keep them. */
 export async function simulateRun(config: RunConfig, listEvents: ListEvents): Promise<RunEnding> {
   const { options } = config;
   const monitors = new Monitors(config, listEvents);
@@ -37,8 +37,8 @@ export async function simulateRun(config: RunConfig, listEvents: ListEvents): Pr
     if (monitored.signal?.aborted !== true) {
       config.onCrash?.();
       const crash = describeCrash(error, options, listEvents, storm?.isStormRising === true);
-      const isExcused = !crash.isNodesFault && describeSuspension(config.machineLoad?.()) !== null;
-      stopReason = isExcused ? { kind: "suspension" } : { kind: "crash", crash };
+      const mayBeDueToSuspension = !crash.isNodesFault && describeSuspension(config.machineLoad?.()) !== null;
+      stopReason = mayBeDueToSuspension ? { kind: "suspension" } : { kind: "crash", crash };
     }
   } finally {
     storm?.close();

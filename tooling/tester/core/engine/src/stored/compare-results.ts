@@ -249,10 +249,10 @@ function compareTransactional(
   const ourKinds = sortedNames(ours["anomaly-types"]);
   const storedKinds = sortedNames(stored["anomaly-types"]);
   const differences: AnyDifference[] = [];
-  for (const { kind, isOurs, excuse } of compareKinds(ourKinds, storedKinds)) {
+  for (const { kind, isOurs, expectedBecause } of compareKinds(ourKinds, storedKinds)) {
     const field = "workload.anomaly-types";
     const difference = isOurs ? { field, ours: kind, stored: null } : { field, ours: null, stored: kind };
-    const kindReason = excuse === null ? null : phrase(`excuse-kind-${excuse}`);
+    const kindReason = expectedBecause === null ? null : phrase(`excuse-kind-${expectedBecause}`);
     const reason = kindReason ?? (isPlainJepsen && isOurs ? EXPECTED_DIFFERENCES.olderElle : null);
     differences.push(reason === null ? difference : { ...difference, reason });
   }

@@ -16,8 +16,8 @@ export function explainFailedAnalysis(
   if (results !== null) {
     const failure = findThrowingChecker(results, []);
     if (failure !== null) return describeFailedAnalysis(failure.checker, failure.exception);
-    const excused = comparison?.expected.find(isMissingVerdict);
-    return excused === undefined ? [] : [excused.reason];
+    const expected = comparison?.expected.find(isMissingVerdict);
+    return expected === undefined ? [] : [expected.reason];
   }
   if (log?.stage !== "analysing") return [];
   if (log.crash?.kind !== "other") return [phrase("analysis-breaks-off")];

@@ -8,6 +8,7 @@ export { parseStoredFlag, readSettings } from "./check-config.ts";
 export { type CheckedRun, checkRun, isAboutRun, type Latencies, summarizeLatencies } from "./check-run.ts";
 export { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
 export type { Difference } from "./compare-results.ts";
+export { decodeFinding, encodeFinding } from "./finding-format.ts";
 export { InapplicableOptionError } from "./inapplicable-options.ts";
 export { printTrace, readJudgedRun, readShrunkRun, SHRUNK_FOLDER, toJudgedRun } from "./judged-run.ts";
 export {
@@ -22,6 +23,6 @@ export {
 export { CODE_FILE, parseRunCode } from "./stored-code.ts";
 export { toExperimentsFile } from "./stored-experiments.ts";
 export { toFindingsFile } from "./stored-findings.ts";
-export { PART_FILE, type PassedPart, readPartId, readStoredPart, type StoredPart } from "./stored-part.ts";
+export { type PassedPart, readPartId, readStoredPart, type StoredPart, toPartFile } from "./stored-part.ts";
 export { describeCrash } from "./unfinished.ts";
 export { UnknownWorkloadError, WRONG_WORKLOAD_ADVICE } from "./workload-errors.ts";

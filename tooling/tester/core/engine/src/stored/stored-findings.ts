@@ -11,6 +11,7 @@ import {
   type StepRole,
 } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath, readText, type SavedFile } from "@gossip-glomers/trace";
+import { decodeFinding, encodeFinding } from "./finding-format.ts";
 import { isNumber, isText, listOf, nullable, objectWith, optional } from "./shapes.ts";
 
 type Quote = Finding["story"]["phrases"]["quotes"][number];
@@ -18,7 +19,8 @@ type Quote = Finding["story"]["phrases"]["quotes"][number];
 const FINDINGS_FILE = "findings.json";
 
 export function toFindingsFile(findings: readonly Finding[]): SavedFile {
-  return { path: FINDINGS_FILE, content: new TextEncoder().encode(`${JSON.stringify(findings)}\n`) };
+  const json = JSON.stringify(findings.map(encodeFinding));
+  return { path: FINDINGS_FILE, content: new TextEncoder().encode(`${json}\n`) };
 }
 
 /** Returns the stored findings, plus a warning that the run was not checked again. */
@@ -37,8 +39,10 @@ export function readStoredFindings(directory: string, files: Files): readonly Fi
  */
 function readFindingsFile(path: string, files: Files): readonly Finding[] | null {
   try {
-    const findings: unknown = JSON.parse(readText(files, path));
-    return Array.isArray(findings) && findings.every(isFinding) ? findings.map(replaceUnknownPhrases) : null;
+    const json: unknown = JSON.parse(readText(files, path));
+    if (!Array.isArray(json)) return null;
+    const findings = json.map(decodeFinding);
+    return findings.every(isFinding) ? findings.map(replaceUnknownPhrases) : null;
   } catch {
     return null;
   }

@@ -3,12 +3,13 @@
  * does not name the challenge, and a valid run may still violate a requirement or miss a limit.
  */
 import type { Finding } from "@gossip-glomers/diagnostics";
-import { type Files, joinPath } from "@gossip-glomers/trace";
+import { type Files, joinPath, type SavedFile } from "@gossip-glomers/trace";
+import { decodeFinding, encodeFinding } from "./finding-format.ts";
 import { readJson } from "./json-file.ts";
 import { isText, listOf, nullable, objectWith, optional } from "./shapes.ts";
 import { isFinding, replaceUnknownPhrases } from "./stored-findings.ts";
 
-export const PART_FILE = "row.json";
+const PART_FILE = "row.json";
 
 export interface StoredPart {
   /** Such as `3c`. */
@@ -29,6 +30,12 @@ export interface PassedPart extends Pick<StoredPart, "challenge" | "run"> {
   readonly outcome: "passed";
 }
 
+export function toPartFile(part: StoredPart | PassedPart): SavedFile {
+  const json =
+    part.outcome === "passed" ? part : { ...part, finding: part.finding && encodeFinding(part.finding) };
+  return { path: PART_FILE, content: new TextEncoder().encode(`${JSON.stringify(json)}\n`) };
+}
+
 /** Returns the id of the part that the run decided, whatever the outcome. Null if the run records none. */
 export function readPartId(directory: string, files: Files): string | null {
   const content = readJson(joinPath(directory, PART_FILE), files);
@@ -43,7 +50,8 @@ function namesPart(value: unknown): value is Pick<StoredPart, "challenge"> {
 export function readStoredPart(directory: string, files: Files): StoredPart | null {
   const content = readJson(joinPath(directory, PART_FILE), files);
   if (!isStoredPart(content)) return null;
-  return { ...content, finding: content.finding && replaceUnknownPhrases(content.finding) };
+  const finding = decodeFinding(content.finding);
+  return { ...content, finding: isFinding(finding) ? replaceUnknownPhrases(finding) : null };
 }
 
 const hasPartShape = objectWith({

@@ -10,7 +10,7 @@ import {
   type FinalPhaseRules,
   findClient,
   isAnswered,
-  isExcusedRefusal,
+  isExemptRefusal,
   listFinalCalls,
 } from "@gossip-glomers/checkers";
 import {
@@ -98,7 +98,7 @@ export function reviewStages(
   const isSettledBy = (attempt: Attempt): boolean =>
     isAnswered(attempt.completion, rules)
       ? findOmission?.(attempt) === undefined
-      : isExcusedRefusal(attempt, listFinalCalls(history), { ...rules, concurrency });
+      : isExemptRefusal(attempt, listFinalCalls(history), { ...rules, concurrency });
   return {
     isSettledBy,
     hasGivenUp(client) {

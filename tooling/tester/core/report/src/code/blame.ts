@@ -14,7 +14,7 @@ import { hasFact, isProven, isStalled, listStatements, losesData, printsText } f
 
 /** Orders steps by importance: the root cause, the wrong reply, and then the rest. */
 export function rankSteps({ steps, subject }: Failure): StoryStep[] {
-  const main = [...steps.filter(({ isGuilty }) => isGuilty), ...steps.filter(({ isWrong }) => isWrong)];
+  const main = [...steps.filter(({ isRootCause }) => isRootCause), ...steps.filter(({ isWrong }) => isWrong)];
   // If a request is unanswered, skip steps about other messages, which may be unrelated.
   const request = subject.waiting?.request.id;
   return [...main, ...steps.filter(({ message }) => request === undefined || message === request)];
@@ -73,7 +73,7 @@ export function findFaulty(
   run: Run,
 ): Execution | undefined {
   const inStory = steps.flatMap((step) => findExecutions(step, executions, run));
-  const hasCause = steps.some(({ isGuilty, isWrong }) => isGuilty && !isWrong);
+  const hasCause = steps.some(({ isRootCause, isWrong }) => isRootCause && !isWrong);
   const isFaulty = (each: Execution): boolean =>
     (!hasCause && each.lines.some(losesData)) || hasThrown(each, run);
   return inStory.find(({ lines }) => lines.some(hasFact)) ?? executions.find(isFaulty);
@@ -93,8 +93,8 @@ export function correctStallBlame(steps: readonly StoryStep[], code: RunCode | n
   const stalled = code?.executions.find(({ lines }) => lines.some(isStalled));
   const marked = steps.find(({ precedesSilence }) => precedesSilence);
   if (stalled === undefined || marked === undefined || stalled.message === marked.message) return steps;
-  return steps.map(({ isGuilty: _, precedesSilence: __, ...step }) =>
-    step.isWrong === true ? { ...step, isGuilty: true } : step,
+  return steps.map(({ isRootCause: _, precedesSilence: __, ...step }) =>
+    step.isWrong === true ? { ...step, isRootCause: true } : step,
   );
 }
 

@@ -85,7 +85,7 @@ function findCitedTopology({ story }: Finding, run: Run): number | undefined {
 
 /** The steps of a missed latency are the route of one value. The marked step ended its longest wait. */
 function findDelay(steps: readonly StoryStep[], run: Run): Delay | undefined {
-  const sent = run.messages.get(steps.find(({ isGuilty }) => isGuilty)?.message ?? -1);
+  const sent = run.messages.get(steps.find(({ isRootCause }) => isRootCause)?.message ?? -1);
   if (sent === undefined) return undefined;
   const node = senderOf(sent);
   const route = steps.flatMap((step) => listStepMessages(step, run));

@@ -9,7 +9,7 @@ import type { Phrase, Story, StoryStep } from "@gossip-glomers/diagnostics";
  * message that was lost and never retried.
  */
 export function findFaultyStep({ steps, phrases }: Story): StoryStep | undefined {
-  const cause = steps.find(({ isGuilty }) => isGuilty);
+  const cause = steps.find(({ isRootCause }) => isRootCause);
   if (cause?.visit !== undefined || cause?.phrase.id === "step-overwrites") return cause;
   return cause?.role === "lost" && phrases.because.some(provesNoRetry) ? cause : undefined;
 }

@@ -59,7 +59,7 @@ export function planRecording(
   if (failure.lastAttempt !== undefined) messages.add(failure.lastAttempt);
   if (failure.topology !== undefined) messages.add(failure.topology);
   const wrongSteps = isAboutValue(failure, run)
-    ? steps.filter(({ isGuilty, isWrong }) => isGuilty || isWrong)
+    ? steps.filter(({ isRootCause, isWrong }) => isRootCause || isWrong)
     : [];
   const followed = new Set(wrongSteps.flatMap(({ message }) => message ?? []));
   const visits = steps.flatMap(({ visit }) => visit ?? []);

@@ -127,7 +127,7 @@ function listCandidateLines({ failedAt = [], steps }: Story): readonly Candidate
     ...failedAt.map((line): CandidateLine => [line, "failed"]),
     relateStep(
       // Skip a message after which the receiver went silent, because its sender did nothing wrong.
-      steps.find(({ isGuilty, precedesSilence }) => isGuilty && !precedesSilence),
+      steps.find(({ isRootCause, precedesSilence }) => isRootCause && !precedesSilence),
       "failed",
     ),
     relateStep(
@@ -174,12 +174,12 @@ function toFields(location: SourceLocation | null): Pick<ResultFinding, "file" |
 
 /** `2.053 s: n1 sends the value to n0, but the message is lost (main.go:38) [root cause]` */
 function formatStep(
-  { at, sentence, source, isGuilty, isWrong }: StoryStep,
+  { at, sentence, source, isRootCause, isWrong }: StoryStep,
   resolve: ResolveLocation,
 ): string {
   const parts = [`${formatTime(at)}: ${shorten(sentence)}`];
   if (source !== undefined) parts.push(`(${formatSource(resolve(source) ?? source)})`);
-  if (isGuilty === true) parts.push("[root cause]");
+  if (isRootCause === true) parts.push("[root cause]");
   else if (isWrong === true) parts.push("[wrong]");
   return parts.join(" ");
 }

@@ -3,8 +3,8 @@
 import {
   describeWait,
   examineLoad,
-  excuseMisses,
-  excuseStart,
+  findWaitBehindMisses,
+  findWaitDuringStart,
   gradeRun,
   matchParts,
   readReportedMetrics,
@@ -46,18 +46,18 @@ export function explainOverload(measured: MeasuredRun, clientLatencies: Latencie
   const { machineLoad } = run;
   // A suspension looks like load, but has a finding of its own.
   if (valid === "unknown" && describeSuspension(machineLoad) !== null) return [];
-  const wait = findExcusingWait(measured);
+  const wait = findCpuWait(measured);
   const symptoms = wait === null ? null : describeWait(wait);
   const listFindings = () => measured.findings ?? [];
   return diagnoseOverload({ header, valid, run, listFindings, machineLoad, symptoms, clientLatencies });
 }
 
 export function explainSlowStart(machineLoad: MachineLoad | null): readonly Phrase[] {
-  const wait = excuseStart(machineLoad);
+  const wait = findWaitDuringStart(machineLoad);
   return wait === null ? [] : diagnoseSlowStart(describeWait(wait));
 }
 
-function findExcusingWait(measured: MeasuredRun): Wait | null {
+function findCpuWait(measured: MeasuredRun): Wait | null {
   const { header, valid, results } = measured;
   const { machineLoad } = measured.run;
   if (machineLoad === null) return null;
@@ -65,7 +65,7 @@ function findExcusingWait(measured: MeasuredRun): Wait | null {
   const parts = valid === true ? matchParts(header).map(withoutTargets) : [];
   const misses = parts.map((part) => gradeRun(part, valid, metrics).missed);
   if (misses.every((missed) => missed.length === 0))
-    return examineLoad(machineLoad, measured).excusingWait ?? null;
-  const waits = misses.map((missed) => excuseMisses(machineLoad, missed, metrics));
+    return examineLoad(machineLoad, measured).cpuWait ?? null;
+  const waits = misses.map((missed) => findWaitBehindMisses(machineLoad, missed, metrics));
   return waits.find((wait) => wait !== null) ?? null;
 }

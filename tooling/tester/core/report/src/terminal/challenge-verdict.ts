@@ -6,9 +6,9 @@
 import {
   type CloseFigure,
   describeMeasure,
-  excuseMisses,
   findCloseFigures,
   findNarrowPass,
+  findWaitBehindMisses,
   formatMetric,
   type Grade,
   type MetricName,
@@ -50,7 +50,8 @@ export function renderPartVerdict(
   const isEstimate = valid === true && header.clock === "virtual";
   for (const { part, grade } of gradeParts(measured)) {
     missed.push(...grade.missed);
-    const mayBeDueToLoad = valid === true && excuseMisses(run.machineLoad, grade.missed, metrics) !== null;
+    const mayBeDueToLoad =
+      valid === true && findWaitBehindMisses(run.machineLoad, grade.missed, metrics) !== null;
     const caveat = mayBeDueToLoad ? ", perhaps because this machine was busy" : "";
     const colour = grade.passed ? palette.green : palette.red;
     const outcome = colour(`${part.id}: ${describeOutcome(valid, grade)}${caveat}.`);

@@ -14,6 +14,7 @@ import { type JudgedRun, readValidity, toStatus } from "@gossip-glomers/engine/d
 import {
   type CheckedRun,
   type Difference,
+  encodeFinding,
   type StoredPart,
   toJudgedRun,
 } from "@gossip-glomers/engine/stored";
@@ -442,6 +443,7 @@ function findingToJson(finding: Finding): ExactJson {
     signature: _signature,
     ...rest
   } = finding;
+  const reordered = { ...rest, at, node, operations, messages, details };
   // Findings are plain JSON. The round trip drops the fields that are undefined.
-  return JSON.parse(JSON.stringify({ ...rest, at, node, operations, messages, details }));
+  return JSON.parse(JSON.stringify(encodeFinding(reordered)));
 }

@@ -52,8 +52,8 @@ function list(
   return listing.split("\n");
 }
 
-it("lists a loop in the pass of the guilty step, and marks the gaps around it", () => {
-  expect(list([createStep({ message: 11, isGuilty: true })], [summing])).toEqual([
+it("lists a loop in the pass of the root cause's step, and marks the gaps around it", () => {
+  expect(list([createStep({ message: 11, isRootCause: true })], [summing])).toEqual([
     "  n0 handles message 1  (⋮ marks skipped lines)",
     "  ⋮ a.go:2  sum := 0",
     "  ⋮ a.go:3  for key {  // key = 1",
@@ -70,7 +70,7 @@ it.each([
   const body = { type: "add", msg_id: 7 };
   const run = runOfEvents([{ kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body }]);
   const code = { sources: [{ file: "a.go", text }], executions: [createExecution("n0", 1, [createLine(1)])] };
-  const failure = { steps: [createStep({ message: 1, isGuilty: true })], subject: {} };
+  const failure = { steps: [createStep({ message: 1, isRootCause: true })], subject: {} };
   expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toContain(title);
 });
 
@@ -89,13 +89,13 @@ it("lists the pass that has a message of the story, if the wrong reply follows t
 it("lists a line with a fact in the same pass as the others", () => {
   const facts = [{ kind: "no-reply" }] as const;
   const lines = summing.lines.map((line) => (line.line === 5 ? { ...line, facts } : line));
-  const rows = list([createStep({ message: 11, isGuilty: true })], [{ ...summing, lines }]);
+  const rows = list([createStep({ message: 11, isRootCause: true })], [{ ...summing, lines }]);
   expect(rows).toContain("    a.go:5  sum += share  // sum = 2");
 });
 
 it("lists every statement of a long handler", () => {
   const lines = Array.from({ length: 50 }, (_, index) => createLine(index + 1));
-  const rows = list([createStep({ message: 1, isGuilty: true })], [createExecution("n0", 1, lines)]);
+  const rows = list([createStep({ message: 1, isRootCause: true })], [createExecution("n0", 1, lines)]);
   expect(rows).toHaveLength(51);
   expect(rows.join()).not.toContain("⋮");
 });
@@ -104,7 +104,7 @@ it("marks each line that is left out within a handler, and the passes after its 
   const plumbing = createLine(1, { role: "plumbing" });
   const passes = [10, 11].map((id) => createLine(4, { messages: [id] }));
   const execution = createExecution("n0", 1, [plumbing, createLine(2), plumbing, ...passes, plumbing]);
-  expect(list([createStep({ message: 10, isGuilty: true })], [execution]).slice(1)).toEqual([
+  expect(list([createStep({ message: 10, isRootCause: true })], [execution]).slice(1)).toEqual([
     "    a.go:2  sum := 0",
     "  ⋮ a.go:4  read(key)",
     "  ⋮",
@@ -117,7 +117,7 @@ it("lists every line that has waited, with the time of all its passes", () => {
     ...[1e9, 2e9].map((waited) => createLine(4, { waited })),
     createLine(6, { waited: 2e6, isWaiting: true }),
   ]);
-  expect(list([createStep({ message: 1, isGuilty: true })], [execution]).slice(1)).toEqual([
+  expect(list([createStep({ message: 1, isRootCause: true })], [execution]).slice(1)).toEqual([
     "    a.go:1  log()  // waited 5.5 s",
     "  ⋮ a.go:4  read(key)  // waited 3 s in 2 passes",
     "    a.go:6  reply(sum)  // still waiting after 2 ms",
@@ -125,13 +125,13 @@ it("lists every line that has waited, with the time of all its passes", () => {
 });
 
 it("says that a handler whose recording broke off may have run more lines", () => {
-  const steps = [createStep({ message: 11, isGuilty: true })];
+  const steps = [createStep({ message: 11, isRootCause: true })];
   expect(list(steps, [{ ...summing, isIncomplete: true }]).at(-1)).toContain(INCOMPLETE_NOTE);
 });
 
-it("lists only the sender of the guilty message", () => {
+it("lists only the sender of the root cause's message", () => {
   const receiver = createExecution("n1", 11, [createLine(2)]);
-  const steps = [createStep({ node: "n1", message: 11 }), createStep({ message: 11, isGuilty: true })];
+  const steps = [createStep({ node: "n1", message: 11 }), createStep({ message: 11, isRootCause: true })];
   const titles = list(steps, [receiver, summing]).filter((row) => row.includes("handles"));
   expect(titles).toEqual(["  n0 handles message 1  (⋮ marks skipped lines)"]);
 });
@@ -230,7 +230,7 @@ it("lists the handler of the message before a silence, and the sender of the los
   const handler = createExecution("n1", 8, [createLine(2, { order: 3 })]);
   const steps = [
     createStep({ role: "lost", node: "n1", to: "n2", message: 7 }),
-    createStep({ node: "n0", to: "n1", message: 8, isGuilty: true, precedesSilence: true }),
+    createStep({ node: "n0", to: "n1", message: 8, isRootCause: true, precedesSilence: true }),
   ];
   const lines = list(steps, [timer, sender, handler]).filter((row) => row.includes("a.go"));
   expect(lines).toEqual(["    a.go:4  read(key)", "    a.go:2  sum := 0"]);
@@ -242,7 +242,9 @@ it("lists the whole execution that awaited the message before a silence", () => 
     createLine(4, { messages: [7, 8] }),
     createLine(5),
   ]);
-  const steps = [createStep({ node: "seq-kv", to: "n0", message: 8, isGuilty: true, precedesSilence: true })];
+  const steps = [
+    createStep({ node: "seq-kv", to: "n0", message: 8, isRootCause: true, precedesSilence: true }),
+  ];
   expect(list(steps, [awaiting]).slice(1)).toEqual([
     "    a.go:2  sum := 0",
     "    a.go:4  read(key)",
@@ -254,7 +256,7 @@ it("writes notes as comments of Python, and does not take its division for one",
   const values = [{ name: "quorum", text: "3" }];
   const execution = createExecution("n0", 1, [createLine(1, { file: "a.py", values, messages: [11] })]);
   const code = { sources: [{ file: "a.py", text: "quorum = count // 2 + 1" }], executions: [execution] };
-  const steps = [createStep({ message: 11, isGuilty: true })];
+  const steps = [createStep({ message: 11, isRootCause: true })];
   const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), createStyle(false));
   expect(listing).toContain("quorum = count // 2 + 1  # quorum = 3");
 });
@@ -310,7 +312,7 @@ it("lists the callback of the marked request's reply, and not that of another", 
     createLine(1, { thread: 4, order: 8, role: "minor" }),
     createLine(5, { thread: 4, order: 9 }),
   ]);
-  expect(list([createStep({ message: 12, isGuilty: true })], [execution]).slice(1)).toEqual([
+  expect(list([createStep({ message: 12, isRootCause: true })], [execution]).slice(1)).toEqual([
     "  ⋮ a.go:4  read(key)",
     "  ⋮ a.go:5  sum += share",
   ]);
@@ -329,7 +331,7 @@ describe("a reply's arrival", () => {
 
   it("stands above a line that began earlier, and waited for it", () => {
     const values = [{ name: "reply", text: "{}" }];
-    const steps = [createStep({ message: 11, isGuilty: true })];
+    const steps = [createStep({ message: 11, isRootCause: true })];
     expect(listRows([call, createLine(5, { order: 3, values, waited: 1e6 })], steps)).toEqual([
       "4",
       "←",
@@ -341,7 +343,7 @@ describe("a reply's arrival", () => {
   it("stands between its own request and its callback, although another pass of that line is listed", () => {
     const lost = createLine(4, { thread: 1, order: 3, messages: [12] });
     const callback = createLine(5, { thread: 2, order: 7, facts: [{ kind: "not-decoded", name: "values" }] });
-    const steps = [createStep({ role: "lost", message: 12, isGuilty: true }), createStep({ message: 21 })];
+    const steps = [createStep({ role: "lost", message: 12, isRootCause: true }), createStep({ message: 21 })];
     expect(listRows([call, lost, callback], steps)).toEqual(["4", "4", "←", "5"]);
   });
 });
@@ -352,7 +354,7 @@ it.each([
 ])("lists another request's handler without a reply only if it threw: $isListed", ({ logged, isListed }) => {
   const run = runOfEvents(logged.map((line) => ({ kind: "log", at: 0, node: "n1", line })));
   const other = createExecution("n1", 7, [createLine(2, { file: "a.js", facts: [{ kind: "no-reply" }] })]);
-  const failure = { steps: [createStep({ message: 11, isGuilty: true })], subject: {} };
+  const failure = { steps: [createStep({ message: 11, isRootCause: true })], subject: {} };
   const [listing] = renderExecutedLines(
     failure,
     { sources: [], executions: [summing, other] },
@@ -447,7 +449,7 @@ it("notes a message on no line, if its sender is unknown", () => {
   const run = runOfEvents([{ kind: "send", at: 0, id: 20, src: "n0", dest: "c1", body: { type: "add_ok" } }]);
   const execution = createExecution("n0", 1, [createLine(2), createLine(0, { ...NO_PLACE, messages: [20] })]);
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [execution] };
-  const failure = { steps: [createStep({ message: 20, isGuilty: true })], subject: {} };
+  const failure = { steps: [createStep({ message: 20, isRootCause: true })], subject: {} };
   expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toMatch(
     /sum := 0\n +\(line unknown\) +→ c1 add_ok$/,
   );
@@ -468,19 +470,19 @@ it("says that no handler ran for a request that waits, and lists no other in its
 it("lists the line at which the node stalled, and neither lists nor marks the last message before", () => {
   const stalled = createExecution("n0", 2, [createLine(4, { facts: [{ kind: "stalled", duration: 5e9 }] })]);
   const steps = [
-    createStep({ node: "n1", to: "n0", message: 1, isGuilty: true, precedesSilence: true }),
+    createStep({ node: "n1", to: "n0", message: 1, isRootCause: true, precedesSilence: true }),
     ...silence,
   ];
   const rows = list(steps, [summing, stalled], { waiting });
   expect(rows.filter((row) => row.includes("a.go"))).toEqual(["▶   a.go:4  read(key)"]);
   const cited = citeExecutedLines(steps, { sources: [], executions: [summing, stalled] }, runOfEvents([]));
-  expect(cited.filter(({ isGuilty }) => isGuilty)).toMatchObject([{ role: "silence" }]);
+  expect(cited.filter(({ isRootCause }) => isRootCause)).toMatchObject([{ role: "silence" }]);
 });
 
 describe("a statement of several lines", () => {
   function listSource(text: string, lines: readonly ExecutedLine[]): string[] {
     const code = { sources: [{ file: "a.go", text }], executions: [createExecution("n0", 1, lines)] };
-    const failure = { steps: [createStep({ message: 1, isGuilty: true })], subject: {} };
+    const failure = { steps: [createStep({ message: 1, isRootCause: true })], subject: {} };
     const [listing = ""] = renderExecutedLines(failure, code, runOfEvents([]), createStyle(false));
     return listing.split("\n").slice(1);
   }
@@ -503,7 +505,7 @@ it("explains the marker of skipped lines only if the listing shows one", () => {
   const passes = [10, 11].map((id) => createLine(4, { messages: [id] }));
   const executions = [createExecution("n0", 1, passes)];
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions };
-  const steps = [createStep({ role: "answer", message: 10, isGuilty: true, isWrong: true })];
+  const steps = [createStep({ role: "answer", message: 10, isRootCause: true, isWrong: true })];
   const args = [{ steps, subject: {} }, code, runOfEvents([]), createStyle(false)] as const;
   expect(renderExecutedLines(...args)[0]?.match(/⋮/g)).toHaveLength(2);
   expect(renderExecutedLines(...args, SCREEN)[0]).not.toContain("⋮");

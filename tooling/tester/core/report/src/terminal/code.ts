@@ -452,17 +452,17 @@ export function renderSendingLines({ steps, phrases }: Story, code: RunCode, { c
   // Skip races and deadlocks, whose stories already quote their lines.
   if (phrases.quotes?.some(({ repeats }) => repeats === "code")) return [];
   const rows = new Set<string>();
-  const guiltyRows = new Set<string>();
-  for (const { source, isGuilty } of steps) {
+  const rootCauseRows = new Set<string>();
+  for (const { source, isRootCause } of steps) {
     const text = source === undefined ? "" : quoteSource(code, source);
     if (source === undefined || text === "") continue;
     const place = `${INDENT}${clean(formatSource(source))}: `;
     const width = measureCodeWidth(place + INDENT, columns);
     const row = wrapStatement(text, place, width).join("\n");
     rows.add(row);
-    if (isGuilty === true) guiltyRows.add(row);
+    if (isRootCause === true) rootCauseRows.add(row);
   }
-  const kept = [...new Set([...guiltyRows, ...rows])].slice(0, MAX_QUOTED_LINES);
+  const kept = [...new Set([...rootCauseRows, ...rows])].slice(0, MAX_QUOTED_LINES);
   return kept.length === 0 ? [] : [[...rows].filter((row) => kept.includes(row)).join("\n")];
 }
 

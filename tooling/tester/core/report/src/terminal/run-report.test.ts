@@ -61,7 +61,7 @@ const stdoutError: Finding = {
         at: 1.204e9,
         node: "n0",
         isWrong: true,
-        isGuilty: true,
+        isRootCause: true,
       },
     ],
     quotes: ["stdout: got an echo", "stdout: \u001b[2J\u0007"],

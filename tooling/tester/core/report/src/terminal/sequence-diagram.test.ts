@@ -26,7 +26,15 @@ const steps: readonly StoryStep[] = [
     at: 1.6e9,
     sides: [["n0", "n2"], ["n1"]],
   },
-  { role: "lost", sentence: "n1 tells n0, in vain", phrase, at: 1.7e9, node: "n1", to: "n0", isGuilty: true },
+  {
+    role: "lost",
+    sentence: "n1 tells n0, in vain",
+    phrase,
+    at: 1.7e9,
+    node: "n1",
+    to: "n0",
+    isRootCause: true,
+  },
   { role: "told", sentence: "n0 tells n2 something else", phrase, at: 2e9, node: "n0", to: "n2" },
   { role: "killed", sentence: "n1 is killed", phrase, at: 11e9, node: "n1" },
   { role: "answer", sentence: "n2 answers a read without 7", phrase, at: 12e9, node: "n2", isWrong: true },
@@ -136,7 +144,7 @@ test("a compact diagram gives a line of code a row of its own once, and again fo
     node: "n0",
     to: "n1",
   } as const;
-  const repeats = [1, 2, 3].map((message) => ({ ...told, source, message, isGuilty: message === 3 }));
+  const repeats = [1, 2, 3].map((message) => ({ ...told, source, message, isRootCause: message === 3 }));
   const rows = renderCompactDiagram(repeats, createStyle(false, 70));
   expect(rows.join("\n").match(/\(.*\)/g)).toEqual([
     "(message 1, a/long/path/to/the/node.ts:27)",

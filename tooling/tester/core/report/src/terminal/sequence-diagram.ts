@@ -98,7 +98,7 @@ function drawDiagram(
   const rows: string[] = [];
   let needsLegend = false;
   for (const [index, step] of steps.entries()) {
-    const isRootCause = step.isGuilty === true;
+    const isRootCause = step.isRootCause === true;
     const time = (isRootCause ? ROOT_CAUSE_MARKER : NO_MARKER) + (times[index] ?? "").padStart(timeWidth);
     const event = lanes.drawStep(step);
     const wrap = isCompact && repeatsSource(step, steps.slice(0, index)) ? wrapWithoutRowOfIds : wrapWithIds;
@@ -118,10 +118,10 @@ function drawDiagram(
 }
 
 function repeatsSource(
-  { source, isGuilty, isWrong }: StoryStep,
+  { source, isRootCause, isWrong }: StoryStep,
   earlierSteps: readonly StoryStep[],
 ): boolean {
-  if (source === undefined || isGuilty === true || isWrong === true) return false;
+  if (source === undefined || isRootCause === true || isWrong === true) return false;
   return earlierSteps.some((step) => step.source?.file === source.file && step.source.line === source.line);
 }
 

@@ -24,9 +24,9 @@ import { createJsImports } from "./js-bridge.ts";
 import { createJsGlobals, fillRandomly } from "./js-globals.ts";
 import { ReaderStyle } from "./reader-style.ts";
 import {
-  findAuthorFrame,
   findProgramPath,
   findSenderFrame,
+  findUserFrame,
   type OwnFrame,
   SourceLines,
 } from "./source-lines.ts";
@@ -245,7 +245,7 @@ class GoInstance implements SimulatedProcess, GoProcess {
   }
 
   #describeCaller(): string {
-    const source = findAuthorFrame(this.listOwnFrames())?.location;
+    const source = findUserFrame(this.listOwnFrames())?.location;
     return source === undefined ? "" : ` at ${source.file}:${source.line}`;
   }
 

@@ -9,7 +9,7 @@ import { parseConcurrencyFault, parsePreemption } from "@gossip-glomers/trace";
 import { ProcessRecorder } from "../record/process-recorder.ts";
 import type { CreateInstrumentation, GoProcess, Instrumentation } from "./go-instance.ts";
 import { FIRST_INSTRUMENTATION_CALL } from "./host-calls.ts";
-import { findAuthorFrame } from "./source-lines.ts";
+import { findUserFrame } from "./source-lines.ts";
 
 const CALLS = {
   attach: FIRST_INSTRUMENTATION_CALL,
@@ -133,7 +133,7 @@ class HooksHost implements Instrumentation {
         const frames = this.#process.listOwnFrames();
         // The stack may contain only helpers that forward messages, for example after `go s.send(peer)`. Use
         // the outermost helper in that case.
-        const caller = findAuthorFrame(frames) ?? frames.at(-1);
+        const caller = findUserFrame(frames) ?? frames.at(-1);
         encoder.encodeInto(caller?.programPath ?? "", buffer);
         return caller?.location.line ?? 0;
       }

@@ -86,14 +86,14 @@ function classifyFunction(name: string): OwnFrame["kind"] {
 }
 
 /** Returns the innermost frame that is not in a library or a forwarding helper. */
-export function findAuthorFrame(frames: readonly OwnFrame[]): OwnFrame | undefined {
+export function findUserFrame(frames: readonly OwnFrame[]): OwnFrame | undefined {
   return frames.find(({ kind }) => kind === "other");
 }
 
 /**
  * Returns the frame responsible for a message: the innermost one whose function contains the message type as
  * a literal. This skips helpers of any name, since they get the type from their caller. If the type is a
- * named constant, falls back to `findAuthorFrame`.
+ * named constant, falls back to `findUserFrame`.
  *
  * Returns undefined if no user code sent the message, as when a library replies to `init` or sends a
  * handler's error.
@@ -103,9 +103,9 @@ export function findAuthorFrame(frames: readonly OwnFrame[]): OwnFrame | undefin
 export function findSenderFrame(frames: readonly OwnFrame[], text: string): OwnFrame | undefined {
   const quotedType = frames.length === 0 ? undefined : MESSAGE_TYPE.exec(text)?.[1];
   // Do not search for "error", because helpers such as `replyError` contain that literal.
-  if (quotedType === undefined || quotedType === '"error"') return findAuthorFrame(frames);
-  const speller = frames.find(
+  if (quotedType === undefined || quotedType === '"error"') return findUserFrame(frames);
+  const frameWithTypeLiteral = frames.find(
     ({ kind, functionText }) => kind !== "library" && functionText.includes(quotedType),
   );
-  return speller ?? findAuthorFrame(frames);
+  return frameWithTypeLiteral ?? findUserFrame(frames);
 }

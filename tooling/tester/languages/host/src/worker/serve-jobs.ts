@@ -8,12 +8,12 @@ import { accessSync, constants } from "node:fs";
 import { resolve } from "node:path";
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import {
+  collectSimulationOutput,
   explainStuckWorkload,
   InvalidValue,
   publishRunningCall,
-  type Recording,
   type RunConfig,
-  recordRun,
+  type SimulationOutput,
   simulateRun,
   WorkloadError,
 } from "@gossip-glomers/engine";
@@ -52,7 +52,7 @@ const MAX_PENDING_BATCHES = 64;
 
 const REPORT_INTERVAL_MS = 100;
 
-export type SimulatedRun = Recording & RunEnd;
+export type SimulatedRun = SimulationOutput & RunEnd;
 
 interface SimulationConfig extends Omit<RunConfig, "environment"> {
   readonly omitsSourceLines?: boolean;
@@ -143,7 +143,7 @@ function simulate(config: SimulationConfig, recordedNodes?: CreateNodes): Promis
     unsentEvents.push(event);
     config.trace?.write(event);
   };
-  return runLoadedProgram({ ...config, trace: { write } }, recordRun, recordedNodes);
+  return runLoadedProgram({ ...config, trace: { write } }, collectSimulationOutput, recordedNodes);
 }
 
 function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {

@@ -88,7 +88,7 @@ async function buildDependency(
     path: file,
     code: script.code,
     isDeclaredEsModule: scopes.isDeclaredEsModule(file),
-    isForeign: root.isForeign,
+    isEmulatedRuntime: root.isEmulatedRuntime,
   };
   const { lexed, required, ...compiled } = await locateErrors(file, root.entry, () =>
     cache === null ? compile() : cache.getOrCompile(packageFile, compile),

@@ -29,7 +29,7 @@ export interface ReadOptions {
    * Whether the program targets Deno or Bun. These runtimes drop unused imports even if
    * `verbatimModuleSyntax` is set.
    */
-  readonly isForeign?: boolean;
+  readonly isEmulatedRuntime?: boolean;
 }
 
 /** @throws {CompileError} if a syntax error prevents us from listing the file's imports */
@@ -53,7 +53,7 @@ export function stripShebang(text: string): string {
 async function toJavaScript(text: string, path: string, options: ReadOptions): Promise<MappedCode> {
   if (isTypeScript(path)) {
     const { compileTypeScript } = await import("../compile/typescript.ts");
-    const overrides = options.isForeign ? { verbatimModuleSyntax: false } : {};
+    const overrides = options.isEmulatedRuntime ? { verbatimModuleSyntax: false } : {};
     const compiled = compileTypeScript(text, path, options.entry ?? path, overrides);
     if (compiled.map === undefined) return compiled;
     const { followCompilerMap } = await import("../compile/source-map.ts");

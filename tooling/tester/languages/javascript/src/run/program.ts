@@ -57,7 +57,7 @@ export interface BuildRoot {
   /** The user's working directory. */
   readonly directory: string;
   /** Whether the program is for Deno or Bun. */
-  readonly isForeign: boolean;
+  readonly isEmulatedRuntime: boolean;
 }
 
 /**

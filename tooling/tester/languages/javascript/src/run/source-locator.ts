@@ -156,13 +156,14 @@ export class SourceLocator {
     }
     const shared = type === null ? undefined : history.selectShared(frames, type);
     const requestType = type?.endsWith("_ok") ? type.slice(0, -"_ok".length) : undefined;
-    const speller = frames.find((frame) => this.#spells(frame, type));
-    const caller = speller ?? findCaller(frames, shared, requestType);
+    const frameWithTypeLiteral = frames.find((frame) => this.#hasTypeLiteral(frame, type));
+    const caller = frameWithTypeLiteral ?? findCaller(frames, shared, requestType);
     // If a handler returns its reply, the handler has left the stack before the send. Only in that case, use
     // its location from `#handlers`.
     const handler = requestType === undefined ? undefined : this.#handlers.get(requestType);
     const isOnlyLibrary = frames.every(({ file }) => file === frames[0]?.file && file !== handler?.file);
-    if (handler && (caller === undefined || (speller === undefined && isOnlyLibrary))) return handler;
+    if (handler && (caller === undefined || (frameWithTypeLiteral === undefined && isOnlyLibrary)))
+      return handler;
     // Give up if the type has several possible handlers. Only a recording could tell which one ran.
     if (handler === null && caller === undefined) return undefined;
     const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ isDependency }) => !isDependency);
@@ -238,7 +239,7 @@ export class SourceLocator {
    * helpers take the type as a parameter. "error" is excluded, because helpers like `replyError` hard-code
    * it.
    */
-  #spells({ module, site, isDependency }: Frame, type: string | null): boolean {
+  #hasTypeLiteral({ module, site, isDependency }: Frame, type: string | null): boolean {
     if (isDependency || type === null || type === "error") return false;
     const line = this.#lines.get(module)?.[(site.getLineNumber() ?? 0) - 1];
     return line !== undefined && (line.includes(`"${type}"`) || line.includes(`'${type}'`));

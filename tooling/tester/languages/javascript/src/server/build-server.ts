@@ -23,7 +23,7 @@ import { isTypeScript } from "../compile/file-kinds.ts";
 import { type BuildRoot, type CompiledModule, describeMissingExport, findOrigin } from "../run/program.ts";
 import { inspectModule } from "./inspect-module.ts";
 import type { PackageImport, ServerProgram } from "./program.ts";
-import { isAuthorsFile } from "./sender-locator.ts";
+import { isUserFile } from "./sender-locator.ts";
 
 /**
  * The packages that contain our library. `glomers` bundles it for our solutions. A workspace links these
@@ -84,7 +84,7 @@ export async function buildServerProgram(
 /** Whether the user wrote the file. If the entry point is a package or build output, no file counts. */
 export function isOwnFile(file: string, { entry, folder }: Pick<BuildRoot, "entry" | "folder">): boolean {
   return [entry, file].every((path) =>
-    isAuthorsFile(path, isInSiblingPackage(path, folder) ? findProgramFolder(path) : folder),
+    isUserFile(path, isInSiblingPackage(path, folder) ? findProgramFolder(path) : folder),
   );
 }
 

@@ -49,7 +49,7 @@ export class LateScripts {
 
   constructor({ modules, root }: ServerProgram, built: readonly ModuleScript[], host: LateScriptsHost) {
     const entry = modules[0]?.path ?? "";
-    this.#root = { entry, folder: root.folder, directory: root.directory, isForeign: false };
+    this.#root = { entry, folder: root.folder, directory: root.directory, isEmulatedRuntime: false };
     this.#host = host;
     this.#builtScripts = new Map(built.map((script) => [script.module.path, script]));
   }

@@ -37,13 +37,13 @@ interface Frame {
   readonly location: SourceLocation;
 }
 
-export function isAuthorsFile(path: string, folder: string): boolean {
+export function isUserFile(path: string, folder: string): boolean {
   const segments = relative(folder, path).split(sep);
   return isAbsolute(path) && !segments.some((segment) => FOREIGN_FOLDERS.has(segment));
 }
 
 export function isSourceFile(path: string, { folder, otherFiles }: SourceRoot): boolean {
-  return isAuthorsFile(path, folder) || otherFiles?.includes(path) === true;
+  return isUserFile(path, folder) || otherFiles?.includes(path) === true;
 }
 
 /** Call this before the server registers its handlers. */
@@ -71,7 +71,7 @@ export function createSenderLocator(node: Node, root: SourceRoot): SenderLocator
 
   function locateSender({ dest, body }: Message): SourceLocation | undefined {
     const stack = captureStack(locateSender);
-    if (!callsByStack.has(stack)) callsByStack.set(stack, findAuthorsFrame(stack, root));
+    if (!callsByStack.has(stack)) callsByStack.set(stack, findUserFrame(stack, root));
     return callsByStack.get(stack)?.location ?? handlersByRequest.get(`${dest} ${body.in_reply_to}`);
   }
 
@@ -92,7 +92,7 @@ function observeCalls(
     Reflect.apply(original, node, [argument, ...rest]);
     // Drop async frames. During setup, they lead back to the test that awaits `simulate`.
     const [synchronousStack = ""] = captureStack(observed).split("    at async ");
-    const call = findAuthorsFrame(synchronousStack, root);
+    const call = findUserFrame(synchronousStack, root);
     if (call !== undefined) observe(call, argument);
   };
   Reflect.set(node, method, observed);
@@ -111,7 +111,7 @@ function captureStack(callee: CallableFunction): string {
   return holder.stack ?? "";
 }
 
-function findAuthorsFrame(stack: string, root: SourceRoot): Frame | undefined {
+function findUserFrame(stack: string, root: SourceRoot): Frame | undefined {
   for (const { file: path, line } of parseStack(stack)) {
     if (isSourceFile(path, root)) return { path, location: { file: toUserPath(path, root.directory), line } };
   }

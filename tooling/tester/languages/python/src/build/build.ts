@@ -81,7 +81,7 @@ export async function buildPythonProgram(
   if (firstPackage !== null) await requirePackage(firstPackage, interpreter, firstFolder, directory);
   const importedPaths = paths.filter((file) => file !== script);
   const containsImports = (folder: string): boolean => importedPaths.every((file) => isBelow(file, folder));
-  // A console script imports the author's code from the project around its virtual environment.
+  // A console script imports the user's code from the project around its virtual environment.
   const isConsoleScript = existsSync(join(firstFolder, "../pyvenv.cfg")) && isBelow(firstFolder, directory);
   const program: PythonProgram = {
     language: "python",

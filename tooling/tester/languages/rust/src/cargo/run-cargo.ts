@@ -75,9 +75,9 @@ async function runVirtualBuild(
   });
   const root = binary.workspace;
   const target = realpathSync(locateTargetFolder(binary));
-  const isAuthors = (path: string): boolean =>
+  const isUserCode = (path: string): boolean =>
     path.endsWith(".rs") && basename(path) !== "build.rs" && !isWithin(realpathSync(path), target);
-  const sourcePaths = readDependencies(`${executable}.d`, root).filter(existsSync).filter(isAuthors);
+  const sourcePaths = readDependencies(`${executable}.d`, root).filter(existsSync).filter(isUserCode);
   return { executable, root, sourcePaths };
 }
 

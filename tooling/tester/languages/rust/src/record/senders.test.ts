@@ -75,13 +75,13 @@ it("has no line for a thread that is in the runtime, between tasks", () => {
   expect(findCall(toStack("write", "runtime", "main"))).toBeUndefined();
 });
 
-it("names the author's call for a message that the template's library has built, or else no line", () => {
+it("names the user's call for a message that the template's library has built, or else no line", () => {
   const find = (stack: Stack) => new Senders(reader).find(toMessage("cas"), stack);
   expect(find(toStack("write", "templateCas", "read", "main"))).toEqual({ file: "src/main.rs", line: 2 });
   expect(find(toStack("write", "templateCas"))).toBeUndefined();
   expect(find(toStack("write", "ownCas", "read"))).toEqual({ file: "kv/src/lib.rs", line: 2 });
 });
 
-it("takes the author's call for a thread that is in the template's library", () => {
+it("takes the user's call for a thread that is in the template's library", () => {
   expect(findCall(toStack("templateCas", "serve"))?.source).toMatchObject({ file: "src/main.rs", line: 3 });
 });

@@ -162,10 +162,10 @@ fn nap_while_idle(stops_clock: bool) {
 fn nap_when_exhausted() {
     let (nap, diverges) = node::with(|node| {
         // A channel's receiver spins while its sender is paused in the middle of a send, which is our doing.
-        let is_excused = node.pauses.is_pausing();
+        let is_exempt = node.pauses.is_pausing();
         let thread = node.running_thread();
         let nap = MAX_NAP_NS.min(thread.effort.last_nap + NAP_GROWTH_NS);
-        let diverges = nap == DIVERGENT_NAP_NS && !is_excused;
+        let diverges = nap == DIVERGENT_NAP_NS && !is_exempt;
         thread.effort.spent = FREE_EFFORT - EFFORT_BETWEEN_NAPS;
         thread.effort.last_nap = nap;
         // The simulator counts these steps against its budget, because a loop can make it slower than real time.

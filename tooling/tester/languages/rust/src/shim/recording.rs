@@ -17,9 +17,9 @@ const BYTES_PER_ENTRY: usize = 4;
 const MAX_VISITS: u8 = 32;
 /// The simulator has not been asked about the block yet.
 const UNKNOWN: u8 = 0;
-/// The entry of a block with a line of the author's is this, plus its visits since the last flush.
+/// The entry of a block with a line of the user's is this, plus its visits since the last flush.
 const UNVISITED: u8 = 1;
-/// The block has no line of the author's, as in a generic function of a dependency.
+/// The block has no line of the user's, as in a generic function of a dependency.
 const FOREIGN: u8 = u8::MAX;
 
 static TABLE: OnceLock<Vec<AtomicU8>> = OnceLock::new();
@@ -41,7 +41,7 @@ pub fn add_block(offset: usize) {
     let Some(entry) = find_entry(offset) else { return };
     node::with(|node| {
         if entry.load(Relaxed) == UNKNOWN {
-            entry.store(if ask_if_authors(node, offset) { UNVISITED } else { FOREIGN }, Relaxed);
+            entry.store(if ask_if_user_code(node, offset) { UNVISITED } else { FOREIGN }, Relaxed);
         }
         if entry.load(Relaxed) != FOREIGN {
             entry.fetch_add(1, Relaxed);
@@ -81,7 +81,7 @@ fn find_entry(offset: usize) -> Option<&'static AtomicU8> {
     TABLE.get()?.get(offset / BYTES_PER_ENTRY)
 }
 
-fn ask_if_authors(node: &mut Node, offset: usize) -> bool {
+fn ask_if_user_code(node: &mut Node, offset: usize) -> bool {
     node.effects.add("ask", &[Item::Number(offset as i64)]);
     node.reply(None);
     channel::receive().1 == [1]

@@ -69,7 +69,9 @@ test.each<Comparison>([
 ])("$title", ({ ours, stored, expected = [], disagreements = [] }) => {
   const differences = compareKinds(ours, stored).toSorted((a, b) => (a.kind < b.kind ? -1 : 1));
   expect({
-    expected: differences.filter(({ excuse }) => excuse !== null).map(({ kind }) => kind),
-    disagreements: differences.filter(({ excuse }) => excuse === null).map(({ kind }) => kind),
+    expected: differences.filter(({ expectedBecause }) => expectedBecause !== null).map(({ kind }) => kind),
+    disagreements: differences
+      .filter(({ expectedBecause }) => expectedBecause === null)
+      .map(({ kind }) => kind),
   }).toStrictEqual({ expected, disagreements });
 });

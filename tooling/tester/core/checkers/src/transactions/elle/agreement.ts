@@ -10,7 +10,7 @@ export interface KindDifference {
   readonly kind: string;
   readonly isOurs: boolean;
   /** Why the difference is expected. Null if it is a real disagreement. */
-  readonly excuse: ExpectedDifference | null;
+  readonly expectedBecause: ExpectedDifference | null;
 }
 
 /**
@@ -42,8 +42,16 @@ export function compareKinds(
   const onlyStored = [...stored].filter((kind) => !ours.has(kind));
   const onlyOurs = [...ours].filter((kind) => !storedByCurrentName.has(kind));
   return [
-    ...onlyStored.map((kind) => ({ kind, isOurs: false, excuse: whyOnlyStored(kind, ours, stored) })),
-    ...onlyOurs.map((kind) => ({ kind, isOurs: true, excuse: whyOnlyOurs(kind, storedByCurrentName) })),
+    ...onlyStored.map((kind) => ({
+      kind,
+      isOurs: false,
+      expectedBecause: whyOnlyStored(kind, ours, stored),
+    })),
+    ...onlyOurs.map((kind) => ({
+      kind,
+      isOurs: true,
+      expectedBecause: whyOnlyOurs(kind, storedByCurrentName),
+    })),
   ];
 }
 

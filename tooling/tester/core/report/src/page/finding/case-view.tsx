@@ -169,7 +169,7 @@ function listQuotes({ story }: Finding): readonly string[] {
 
 /** Returns the index of the step to select first: the root cause, else the wrong reply, else the first. */
 function findKeyStep(steps: readonly StoryStep[]): number {
-  const rootCause = steps.findIndex(({ isGuilty }) => isGuilty);
+  const rootCause = steps.findIndex(({ isRootCause }) => isRootCause);
   if (rootCause >= 0) return rootCause;
   const wrongReply = steps.findIndex(({ isWrong }) => isWrong);
   return Math.max(wrongReply, 0);

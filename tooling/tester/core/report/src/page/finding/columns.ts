@@ -88,7 +88,7 @@ export function findRelevantPartition(
     partitions.filter(({ from, to, sides }) => sides.length > 1 && from <= at && at <= to);
   const drops = steps.filter(({ role }) => role === "lost");
   // The drop that caused the failure takes precedence.
-  for (const drop of [...drops.filter(({ isGuilty }) => isGuilty), ...drops]) {
+  for (const drop of [...drops.filter(({ isRootCause }) => isRootCause), ...drops]) {
     const { node = "", to = "" } = drop;
     const separating = findActive(drop).find(
       ({ sides }) => !sides.some((side) => side.includes(node) && side.includes(to)),

@@ -175,7 +175,7 @@ function findColumnX({ columns }: DiagramLayout, name: string | undefined): numb
 
 /** A request is a dot. A reply is a ring, which is filled if the reply is at fault. */
 function OperationMark({ row: { step, y }, x }: { readonly row: Row; readonly x: number }) {
-  const isAtFault = step.isWrong === true || step.isGuilty === true;
+  const isAtFault = step.isWrong === true || step.isRootCause === true;
   const colour = isAtFault ? "var(--bad)" : "var(--ink)";
   return (
     <>
@@ -197,11 +197,11 @@ function OperationMark({ row: { step, y }, x }: { readonly row: Row; readonly x:
 }
 
 function MessageArrow({ row, layout, fromX }: MarkProps & { readonly fromX: number }): JSX.Element | null {
-  const { role, to, isGuilty = false } = row.step;
+  const { role, to, isRootCause = false } = row.step;
   const toX = findColumnX(layout, to);
   if (toX === undefined || toX === fromX) return null;
-  const colour = role === "lost" || isGuilty ? "var(--bad)" : "var(--good)";
-  const { strokeWidth, crossSize } = isGuilty ? MESSAGE_STYLE.rootCause : MESSAGE_STYLE.normal;
+  const colour = role === "lost" || isRootCause ? "var(--bad)" : "var(--good)";
+  const { strokeWidth, crossSize } = isRootCause ? MESSAGE_STYLE.rootCause : MESSAGE_STYLE.normal;
   const stroke = { fill: "none", stroke: colour, "stroke-width": strokeWidth };
   const fromY = row.y - MESSAGE_SLOPE;
   if (role === "lost") {

@@ -98,8 +98,8 @@ function StepTime({ label, isSelected, onClick }: TimeProps): JSX.Element {
   );
 }
 
-function classifyStep({ isGuilty, isWrong }: StoryStep): string {
-  if (isGuilty === true) return "bad root-cause";
+function classifyStep({ isRootCause, isWrong }: StoryStep): string {
+  if (isRootCause === true) return "bad root-cause";
   return isWrong === true ? "bad" : "";
 }
 
@@ -110,9 +110,9 @@ const MEASUREMENT_SLACK_PX = 2;
 
 const measuringContext = document.createElement("canvas").getContext("2d");
 
-function measureSentence(text: string, { isGuilty }: StoryStep): number {
+function measureSentence(text: string, { isRootCause }: StoryStep): number {
   if (measuringContext === null) return text.length * AVERAGE_CHARACTER_WIDTH_PX;
-  const weight = isGuilty === true ? FONT_WEIGHTS.bold : FONT_WEIGHTS.regular;
+  const weight = isRootCause === true ? FONT_WEIGHTS.bold : FONT_WEIGHTS.regular;
   measuringContext.font = cssFont(SENTENCE_FONT_SIZE_PX, weight);
   return Math.ceil(measuringContext.measureText(text).width) + MEASUREMENT_SLACK_PX;
 }

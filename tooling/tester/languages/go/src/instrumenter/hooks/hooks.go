@@ -1,5 +1,5 @@
 // The hooks are the run-time half of the checks for races and locks. The instrumenter inserts calls of them into
-// the author's packages.
+// the user's packages.
 //
 // The build adds these files to the standard package runtime/race, which is empty on WebAssembly. Unlike a new
 // package, that one can be imported from any module, workspace or single file.
@@ -22,7 +22,7 @@ const (
 	callEndPause         = 18
 	callReportFault      = 19 // The buffer is JSON, as in core/trace/src/trace/concurrency.ts.
 	callReportPreemption = 20 // Likewise.
-	callFindCaller       = 21 // Returns the author's line on the stack, or 0. The buffer gets its file's path.
+	callFindCaller       = 21 // Returns the user's line on the stack, or 0. The buffer gets its file's path.
 	callRecord           = 22 // The buffer is a record; see recording.go.
 	callPlanExtraPause   = 23 // Returns 1 if the host allows a pause now, although it has planned none.
 )
@@ -55,7 +55,7 @@ var Host struct {
 // goroutines at any allocation or call.
 var guard sync.Mutex
 
-// Site is a place in the author's code that calls a hook. The instrumenter fills in the exported fields.
+// Site is a place in the user's code that calls a hook. The instrumenter fills in the exported fields.
 type Site struct {
 	File int
 	Line int
@@ -74,7 +74,7 @@ type Site struct {
 	loop    loopState
 }
 
-// SourceFile is one of the author's files.
+// SourceFile is one of the user's files.
 type SourceFile struct {
 	// The path that reports show.
 	Path string
@@ -83,7 +83,7 @@ type SourceFile struct {
 	Text         string
 }
 
-// sourceLine is the JSON of a line of the author's code.
+// sourceLine is the JSON of a line of the user's code.
 type sourceLine struct {
 	File string `json:"file"`
 	Line int    `json:"line"`
@@ -98,7 +98,7 @@ var (
 	sites []Site
 )
 
-// Attach starts the hooks. The package of the tables calls it, before any of the author's code runs.
+// Attach starts the hooks. The package of the tables calls it, before any of the user's code runs.
 func Attach(allFiles []SourceFile, allSites []Site) {
 	files = allFiles
 	sites = allSites
@@ -131,7 +131,7 @@ func (s *Site) source() sourceLine {
 	return quoteLine(s.File, s.Line)
 }
 
-// findFile returns the index of the author's file that the compiler has recorded under a path.
+// findFile returns the index of the user's file that the compiler has recorded under a path.
 func findFile(compiledPath string) (index int, isOwn bool) {
 	for index, file := range files {
 		if file.CompiledPath == strings.TrimPrefix(compiledPath, "./") {

@@ -108,7 +108,7 @@ func findOldestHold(request *lockRequest) *lockRequest {
 	return nil
 }
 
-// describeWait returns nil unless the goroutine waits in the author's code, or in a call from there.
+// describeWait returns nil unless the goroutine waits in the user's code, or in a call from there.
 func describeWait(g *goroutine) *waitJSON {
 	if g.polling.isAsleep {
 		return &waitJSON{On: "loop", Age: Host.now - g.polling.since, Source: g.polling.site.source()}
@@ -133,7 +133,7 @@ func describeWait(g *goroutine) *waitJSON {
 	return nil
 }
 
-// classifyWait names a wait by the function that the author's code has called.
+// classifyWait names a wait by the function that the user's code has called.
 func classifyWait(callee string) (on, name string) {
 	switch {
 	case strings.HasPrefix(callee, "runtime.chansend"):

@@ -18,7 +18,7 @@ type access struct {
 	isMap      bool
 	file, line int
 	expression string
-	// The package of the standard library that reads for the author's line, if any. There is no expression then.
+	// The package of the standard library that reads for the user's line, if any. There is no expression then.
 	reader    string
 	goroutine *goroutine
 }

@@ -21,7 +21,7 @@ var (
 	record       []byte
 )
 
-// Inserted code uses these names, because the author's code may shadow the predeclared ones.
+// Inserted code uses these names, because the user's code may shadow the predeclared ones.
 type (
 	Bool  = bool
 	Error = error
@@ -177,7 +177,7 @@ func recordUnexportedFields(structure reflect.Value) {
 	}
 }
 
-// isOpaque reports whether a type's fields mean nothing to the author.
+// isOpaque reports whether a type's fields mean nothing to the user.
 func isOpaque(t reflect.Type) bool {
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()

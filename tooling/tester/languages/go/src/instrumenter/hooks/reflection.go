@@ -1,4 +1,4 @@
-// Checks the maps and slices that the standard library reads for the author's code, as in
+// Checks the maps and slices that the standard library reads for the user's code, as in
 // `n.Reply(msg, map[string]any{"messages": s.values})`.
 //
 // The build makes encoding/json and fmt call a hook right before each such read. So the check needs no model of
@@ -50,7 +50,7 @@ func beforeReflectedRead(reader string, container reflect.Value) {
 	}
 }
 
-// interleaveAtCaller calls preempt or overtake as if the author's line on the stack made the reads itself.
+// interleaveAtCaller calls preempt or overtake as if the user's line on the stack made the reads itself.
 func interleaveAtCaller(interleave func(*Site, func(*Site)), reader string, reads []access) {
 	caller := findCallerSite()
 	if caller == nil {
@@ -116,7 +116,7 @@ func isEncodedWhole(element reflect.Type) bool {
 	return element.Kind() != reflect.Array || isEncodedWhole(element.Elem())
 }
 
-// findCallerSite returns the line of the author's code that has called the library, or nil if there is none.
+// findCallerSite returns the line of the user's code that has called the library, or nil if there is none.
 func findCallerSite() *Site {
 	path := make([]byte, maxPathBytes)
 	line := js.CallHost(callFindCaller, path)

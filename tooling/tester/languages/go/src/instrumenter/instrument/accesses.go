@@ -235,7 +235,7 @@ func (f *sourceFile) quoteValueCount(call *ast.CallExpr, first int) string {
 	if !f.canQuote(call.Args[first]) {
 		return ""
 	}
-	// The author's code may shadow `len`, so the hooks measure the operand.
+	// The user's code may shadow `len`, so the hooks measure the operand.
 	return fmt.Sprintf("%s.Len(%s)", hooksName, f.quote(call.Args[first]))
 }
 

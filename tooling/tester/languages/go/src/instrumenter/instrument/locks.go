@@ -90,7 +90,7 @@ func (f *sourceFile) instrumentLockMethod(selector *ast.SelectorExpr, isCalled b
 	wrapper := lockWrappers[method.FullName()]
 	receiver, isAccessible := f.resolveReceiver(selector, selection)
 	if wrapper == "" || !isAccessible || selection.Kind() == types.MethodExpr {
-		// The hooks cannot see this call, and behind an interface of the author's there may be any mutex.
+		// The hooks cannot see this call, and behind an interface of the user's there may be any mutex.
 		if isUnlock && (wrapper != "" || types.IsInterface(selection.Recv())) {
 			f.tables.handedOver[anyMutex] = true
 		}

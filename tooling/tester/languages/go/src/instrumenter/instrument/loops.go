@@ -141,7 +141,7 @@ var observingPackages = map[string]bool{
 	"time": true,
 }
 
-// findMark returns the hook for an event, or "" if it calls the author's code, which has its own hooks.
+// findMark returns the hook for an event, or "" if it calls the user's code, which has its own hooks.
 func (f *sourceFile) findMark(event ast.Expr) string {
 	call, isCall := event.(*ast.CallExpr)
 	if !isCall {

@@ -16,13 +16,13 @@ const (
 	tablesImportPath = "runtime/asan"
 )
 
-// The names that inserted code uses. They must not shadow the author's, or be shadowed by them.
+// The names that inserted code uses. They must not shadow the user's, or be shadowed by them.
 const (
 	hooksName = "_glomers"
 	siteName  = "_glomersSite"
 )
 
-// sourceFile is one of the author's files, with the text that is to be inserted into it.
+// sourceFile is one of the user's files, with the text that is to be inserted into it.
 type sourceFile struct {
 	ownFile
 	// The file's index in the tables.

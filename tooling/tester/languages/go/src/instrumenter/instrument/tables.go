@@ -10,7 +10,7 @@ import (
 type tables struct {
 	files []*sourceFile
 	sites []site
-	// The import paths of the author's packages.
+	// The import paths of the user's packages.
 	ownPackages map[string]bool
 	// The mutexes that some function unlocks without having locked them.
 	handedOver map[mutexClass]bool

@@ -1,4 +1,4 @@
-"""Follows a program's imports to its author's files, and compiles them without running any.
+"""Follows a program's imports to its user's files, and compiles them without running any.
 
     list_sources.py SCRIPT FOLDER [OTHER_FOLDER ...]
 
@@ -89,7 +89,7 @@ def list_leading_imports(path: str) -> Iterator[tuple[str, ast.stmt]]:
 
 
 def list_packages(path: str, folder: str, seen: set[str]) -> Iterator[dict[str, object]]:
-    """Yields the leading imports that name neither a standard module nor a file of the author's, in order."""
+    """Yields the leading imports that name neither a standard module nor a file of the user's, in order."""
     seen.add(path)
     for name, statement in list_leading_imports(path):
         package = name.split(".")[0]

@@ -39,7 +39,7 @@ def _write_stdout(data: bytes) -> None:
     me.polls = 0
     if me.has_spun:
         me.rounds = 0
-    # The caller is `write`, so the author's frames begin beneath that.
+    # The caller is `write`, so the user's frames begin beneath that.
     channel.emit_write("out", data, *find_sender(data, sys._getframe(2)))
 
 

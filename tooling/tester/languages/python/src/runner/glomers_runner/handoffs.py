@@ -22,7 +22,7 @@ def note_get(queue: object, item: object) -> None:
     strand = scheduler.current.strand
     is_reply = message is not None and message[1]
     # A handler may get the reply to its own request through a queue. That does not make it a worker. But a thread
-    # that runs none of the author's code, such as a new thread of a pool, is not a handler.
+    # that runs none of the user's code, such as a new thread of a pool, is not a handler.
     may_be_handler = strand.message is not None and strand.source is None
     if is_reply and may_be_handler and sources.list_own_positions(sys._getframe(2)):
         return

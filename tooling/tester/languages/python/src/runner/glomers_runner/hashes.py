@@ -45,7 +45,7 @@ def _find_hidden_hash(cls: type) -> Any:
 
 
 def hash_by_age(cls: T) -> T:
-    """Decorates each of the author's classes. It leaves one with a hash of its own alone."""
+    """Decorates each of the user's classes. It leaves one with a hash of its own alone."""
     # A protocol would demand each of its attributes.
     if not isinstance(cls, type) or getattr(cls, "_is_protocol", False):
         return cls

@@ -1,4 +1,4 @@
-"""Records which strand holds each of the author's locks, and since which line."""
+"""Records which strand holds each of the user's locks, and since which line."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from types import FrameType
 
 from . import scheduler, sources, values
 
-#: The methods of locks and conditions, between the author's line and our own locks.
+#: The methods of locks and conditions, between the user's line and our own locks.
 LOCKING_METHODS = frozenset(("acquire", "release", "__enter__", "__exit__", "__aenter__", "__aexit__"))
 
 #: The lines that have taken a lock which another strand then released.

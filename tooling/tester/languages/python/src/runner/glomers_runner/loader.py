@@ -1,4 +1,4 @@
-"""Loads the author's modules in the form that `rewrite` gives them."""
+"""Loads the user's modules in the form that `rewrite` gives them."""
 
 from __future__ import annotations
 

@@ -22,7 +22,7 @@ def _get_seconds_until(deadline: float | None) -> float | None:
 class Lock:
     def __init__(self) -> None:
         self._is_locked = False
-        #: None unless one of the author's lines has acquired it. Any thread may release it.
+        #: None unless one of the user's lines has acquired it. Any thread may release it.
         self._hold: holds.Hold | None = None
         self._waiters: list[Thread] = []
 

@@ -92,7 +92,7 @@ def prepare_imports(modules_at_start: frozenset[str]) -> None:
 
 
 def list_shadowed_modules(folder: str) -> set[str]:
-    """Lists the standard modules for which a real start would import the author's file, such as a `uuid.py`."""
+    """Lists the standard modules for which a real start would import the user's file, such as a `uuid.py`."""
     standard = {name.removesuffix(".py") for name in os.listdir(os.path.dirname(os.__file__))}
     own = set()
     for name in os.listdir(folder):

@@ -29,7 +29,7 @@ _steps_left = -1
 _pause_ms = 0
 #: The overtakers of the thread that is paused now.
 _overtakers: list[int] | None = None
-#: The garbage collector may run the author's code in the middle of ours, and at other times in a recording.
+#: The garbage collector may run the user's code in the middle of ours, and at other times in a recording.
 _is_collecting = False
 
 

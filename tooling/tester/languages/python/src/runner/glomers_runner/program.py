@@ -1,4 +1,4 @@
-"""Starts and ends the author's program, as the interpreter would."""
+"""Starts and ends the user's program, as the interpreter would."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Finds the author's line behind a message, from the stack, as `javascript/src/run/source-locator.ts` does.
+"""Finds the user's line behind a message, from the stack, as `javascript/src/run/source-locator.ts` does.
 
 The innermost frame is seldom the one to show: nearly every program writes through its own `send` and `reply`, or
 through a library. A helper may have any name. It gives itself away by serving several types of message, beginning with
@@ -82,15 +82,15 @@ def _note_served(stack: list[Position], message_type: str) -> None:
 
 def _choose(stack: list[Position], message_type: str) -> int | None:
     _note_served(stack, message_type)
-    caller = speller = None
+    caller = frame_with_type_literal = None
     is_below_handler = False
     for index, (code, line) in enumerate(stack):
         path = code.co_filename
         if sources.is_library(path):
             continue
         is_shared = _served_types[path, line] is None
-        if speller is None and _spells(stack[index], message_type):
-            speller = index
+        if frame_with_type_literal is None and _has_type_literal(stack[index], message_type):
+            frame_with_type_literal = index
         # Beneath a handler, a shared line is the dispatcher.
         is_below_handler = is_below_handler or (is_shared and caller is not None)
         if is_below_handler:
@@ -100,15 +100,15 @@ def _choose(stack: list[Position], message_type: str) -> int | None:
             caller = None
         elif caller is None and not is_shared:
             caller = index
-    if speller is not None:
-        return speller
+    if frame_with_type_literal is not None:
+        return frame_with_type_literal
     # Nothing is known to be shared yet when `init` is answered.
     if caller is None or message_type == "init_ok":
         return None
     return None if message_type.endswith("_ok") and _is_only_library(stack) else caller
 
 
-def _spells(position: Position, message_type: str) -> bool:
+def _has_type_literal(position: Position, message_type: str) -> bool:
     """A helper, whatever its name, gets the type from its caller. Only `reply_error` has its own."""
     code = position[0]
     strings = sources.files[code.co_filename].spelled_strings.get((code.co_firstlineno, code.co_name), ())

@@ -11,6 +11,6 @@ _settings = json.loads(sys.argv[-1]) if sys.argv[1:2] == ["serve"] else {}
 SCRIPT: str | None = _settings.get("script")
 MODULE: str | None = _settings.get("module")
 ARGS: list[str] = _settings.get("args", [])
-#: The folder of the author's files.
+#: The folder of the user's files.
 ROOT: str = _settings.get("root", "")
 IS_RECORDING: bool = _settings.get("isRecording", False)

@@ -1,4 +1,4 @@
-"""Knows the author's files, and finds their frames on a stack."""
+"""Knows the user's files, and finds their frames on a stack."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class FileFacts(NamedTuple):
     may_hand_over_locks: bool
 
 
-#: The author's files that have been loaded, by their paths.
+#: The user's files that have been loaded, by their paths.
 files: dict[str, FileFacts] = {}
 
 
@@ -46,7 +46,7 @@ def is_library(path: str) -> bool:
 
 
 def list_own_positions(frame: FrameType | None) -> list[Position]:
-    """Returns the author's part of a stack, innermost first. The stack of a task ends at its event loop."""
+    """Returns the user's part of a stack, innermost first. The stack of a task ends at its event loop."""
     positions = []
     while frame is not None:
         code = frame.f_code

@@ -24,7 +24,7 @@ MESSAGE_START = re.compile(r'\{"id":(\d+),"src":')
 Message = tuple[int, bool]
 OptionalMessage = Optional[Message]
 
-# A recording takes the number 1 for a goroutine that only reads.
+# Skip 1, because the shared recorder treats thread 1 as Go's main goroutine.
 _numbers = itertools.chain([0], itertools.count(2))
 
 

@@ -134,7 +134,7 @@ def install() -> None:
         _get_main_thread_ident=lambda: scheduler.MAIN_IDENT,
         _shutdown=join_all,
     )
-    # The runner has already imported it, and `cached_property` runs the author's code under its lock.
+    # The runner has already imported it, and `cached_property` runs the user's code under its lock.
     after_import("functools", lambda functools: replace(functools, RLock=RLock))
     queue = sys.modules["_queue"] = ModuleType("_queue")
     replace(queue, Empty=Empty, SimpleQueue=SimpleQueue)

@@ -27,7 +27,7 @@ def report_divergence(action: str) -> None:
 
 
 def walk_own_frames(frame: FrameType | None) -> Iterator[FrameType]:
-    """Yields the frames in the author's files, from this one outwards."""
+    """Yields the frames in the user's files, from this one outwards."""
     while frame is not None:
         if is_own(frame.f_code.co_filename):
             yield frame

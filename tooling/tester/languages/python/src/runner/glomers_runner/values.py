@@ -151,7 +151,7 @@ def _show_compound(value: Any, depth: int) -> str | None:
 
 
 def _is_data(kind: type) -> bool:
-    """The fields of the standard library's objects, and of ours, mean nothing to the author."""
+    """The fields of the standard library's objects, and of ours, mean nothing to the user."""
     if issubclass(kind, (type, ModuleType)):
         return False
     package = str(vars(kind).get("__module__", "builtins")).partition(".")[0]

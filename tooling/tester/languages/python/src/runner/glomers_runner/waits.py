@@ -86,7 +86,7 @@ def _find_kind(receiver: object) -> str | None:
 
 
 def _classify(waiter: Waiter, called: list[FrameType]) -> tuple[str, object] | None:
-    """Returns the kind of a wait, and what it is for. `called` has the frames above the author's, outermost first."""
+    """Returns the kind of a wait, and what it is for. `called` has the frames above the user's, outermost first."""
     for frame in called:
         name = frame.f_code.co_name
         if name in KINDS_BY_FUNCTION:

@@ -1,4 +1,4 @@
-"""Compiles one of the author's files for `loader.py`."""
+"""Compiles one of the user's files for `loader.py`."""
 
 from __future__ import annotations
 

@@ -35,7 +35,7 @@ UNRECORDED = (*FUNCTIONS, ast.ClassDef, ast.Import, ast.ImportFrom, ast.Global, 
 
 
 def add_records(module: ast.Module, path: str, source: Source) -> None:
-    # All scopes are analysed first, because an analysis would take the hooks for the author's calls.
+    # All scopes are analysed first, because an analysis would take the hooks for the user's calls.
     nodes = [node for node in ast.walk(module) if isinstance(node, (*FUNCTIONS, ast.Module))]
     for node, recorder in [(node, _Records(node, path, source)) for node in nodes]:
         recorder.rewrite(node.body, isinstance(node, FUNCTIONS))

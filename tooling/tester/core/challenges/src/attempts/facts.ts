@@ -14,12 +14,12 @@ import {
 import type { Part } from "../challenges.ts";
 import { gradeFigures } from "../decide.ts";
 import type { Evidence } from "../evidence.ts";
-import { describeOverload, describeWait, excuseMisses } from "../machine-load.ts";
+import { describeOverload, describeWait, findWaitBehindMisses } from "../machine-load.ts";
 import type { PlannedRun } from "../plan.ts";
 import { isFinal } from "../recovery.ts";
-import type { Conditions, Signs } from "./attempt.ts";
+import type { AttemptFacts, Conditions } from "./attempt.ts";
 
-/** A finished attempt, before its `Signs` are computed. */
+/** A finished attempt, before its `AttemptFacts` are computed. */
 export interface ExaminedAttempt {
   readonly planned: PlannedRun;
   readonly conditions: Conditions;
@@ -36,8 +36,8 @@ export interface ExaminedAttempt {
  * Returns the facts that we can determine without a trace. If Maelstrom ran the test, no other facts are
  * available.
  */
-export function readSigns(part: Part, evidence: Evidence): Signs {
-  const { run, status, problem, metrics, excusingWait = null, machineLoad = null } = evidence;
+export function readFacts(part: Part, evidence: Evidence): AttemptFacts {
+  const { run, status, problem, metrics, cpuWait = null, machineLoad = null } = evidence;
   const suspension = describeSuspension(machineLoad);
   if (suspension !== null && !evidence.isProven)
     return { hasFailed: true, wait: `the run was ${suspension}` };
@@ -48,49 +48,49 @@ export function readSigns(part: Part, evidence: Evidence): Signs {
     return {
       hasFailed: true,
       isProven,
-      wait: excusingWait === null ? undefined : describeWait(excusingWait),
+      wait: cpuWait === null ? undefined : describeWait(cpuWait),
       overload: evidence.overload && describeOverload(evidence.overload),
     };
   }
   const limits = run === "official" ? gradeFigures(part, evidence) : null;
   if (limits !== null && limits.shortfalls.length > 0) {
-    const wait = excuseMisses(machineLoad, limits.missed, new Map(metrics));
+    const wait = findWaitBehindMisses(machineLoad, limits.missed, new Map(metrics));
     return { hasFailed: true, wait: wait === null ? undefined : describeWait(wait) };
   }
   // If a reply was late on a busy machine, report a failure to trigger a retry. Maelstrom ignores a node
   // after a late reply. Only a retry on an idle machine can show whether the node was at fault.
-  if (evidence.hasExcusedDelay && machineLoad !== null)
+  if (evidence.hasDelayFromLoad && machineLoad !== null)
     return { hasFailed: true, wait: `timers were up to ${Math.ceil(machineLoad.latestMs)} ms late` };
   return { hasFailed: false };
 }
 
-/** Extends `readSigns` with facts from the trace. */
-export function readTraceSigns(
+/** Extends `readFacts` with facts from the trace. */
+export function readTraceFacts(
   part: Part,
   evidence: Evidence,
   { outcome, options }: Pick<ExaminedAttempt["run"], "outcome" | "options">,
-): Signs {
+): AttemptFacts {
   const { status, problem, stoppedBy, isProven } = evidence;
-  const signs = {
-    ...readSigns(part, evidence),
+  const facts = {
+    ...readFacts(part, evidence),
     requests: countAtBusiestNode(listMainRequests(outcome.events)),
     hasCrashed: status === "crashed",
     hasSetupFailed: stoppedBy === "failed setup",
     wasStopped: stoppedBy === "other error",
     symptom: nameSymptom(evidence, outcome),
   };
-  if (problem === null) return signs;
+  if (problem === null) return facts;
   const failedAfter = countRequestsToFailure(outcome, options.timeLimitSeconds);
   if (outcome.kind === "crashed") {
     const { realTimeNeed, hasExceededLimit = false, isStorm = false } = outcome;
-    const crash = { ...signs, mayBeStuck: true, hasExceededLimit, isStorm };
+    const crash = { ...facts, mayBeStuck: true, hasExceededLimit, isStorm };
     // Omit `failedAfter` if the run stopped because it needs real time. The node did not fail, so the retry
     // has no request count to match.
     return realTimeNeed === undefined ? { ...crash, failedAfter } : { ...crash, realTimeNeed };
   }
   const { run, listAnomalies } = outcome.judged;
   return {
-    ...signs,
+    ...facts,
     failedAfter,
     mayBeStuck: !isProven || [...run.operationEvents.values()].some(hasTimedOut),
     hasMissingReply: listAnomalies().some(isMissingReply),
@@ -101,8 +101,11 @@ export function readTraceSigns(
  * Returns a name for what went wrong, even if the run was excused as "too short". That excuse means that one
  * operation type never succeeded, but the run does not fail the part.
  */
-function nameSymptom({ problem, excuse }: Evidence, outcome: UnexplainedOutcome): string | undefined {
-  if (problem === null) return excuse === "too short" ? excuse : undefined;
+function nameSymptom(
+  { problem, inconclusiveReason }: Evidence,
+  outcome: UnexplainedOutcome,
+): string | undefined {
+  if (problem === null) return inconclusiveReason === "too short" ? inconclusiveReason : undefined;
   const anomalies = outcome.kind === "judged" ? outcome.judged.listAnomalies() : [];
   return anomalies.find(({ isTolerated }) => !isTolerated)?.kind ?? problem;
 }

@@ -2,17 +2,17 @@ import type { AnomalyKind } from "@gossip-glomers/checkers";
 import type { TraceEvent } from "@gossip-glomers/trace";
 import { describe, expect, it } from "vitest";
 import { createFailure, type Failure } from "./examined-attempt.fixture.ts";
-import { type Overlap, type RealTimeFacts, readRealTimeSigns } from "./real-time-signs.ts";
+import { type Overlap, type RealTimeContext, readRealTimeFacts } from "./real-time-facts.ts";
 
-async function read(failure: Failure, facts: RealTimeFacts) {
-  return readRealTimeSigns(...(await createFailure(failure)), facts);
+async function read(failure: Failure, facts: RealTimeContext) {
+  return readRealTimeFacts(...(await createFailure(failure)), facts);
 }
 
 function sendTo(dest: string): TraceEvent[] {
   return [{ kind: "send", at: 0, id: 0, src: "n0", dest, body: { type: "ping" } }];
 }
 
-it.each<[string, boolean, RealTimeFacts, boolean]>([
+it.each<[string, boolean, RealTimeContext, boolean]>([
   ["a run that was alone has no such excuse", false, { overlap: "none" }, false],
   ["it may explain a failure", false, { overlap: "own runs" }, true],
   ["it cannot silence a node", true, { overlap: "other parts" }, false],
@@ -30,8 +30,8 @@ describe("a crash in the process run", () => {
     ["is due to no wait if the node calls nobody", "c1", "exit", 900, true],
     ["is due to no wait if a line is malformed", "n1", "bad-output", 900, true],
   ])("%s", async (_, dest, anomaly, stallMs, isProven) => {
-    const signs = await read({ ...crash, events: sendTo(dest), anomaly, stallMs }, { overlap: "none" });
-    expect([signs.isProven, signs.wait === undefined]).toEqual([isProven, isProven]);
+    const facts = await read({ ...crash, events: sendTo(dest), anomaly, stallMs }, { overlap: "none" });
+    expect([facts.isProven, facts.wait === undefined]).toEqual([isProven, isProven]);
   });
 
   it.each([
@@ -61,8 +61,8 @@ describe("a crash in the process run", () => {
 
 it("a suspended run is repeated even if it seems to pass, and is blamed on nothing else", async () => {
   for (const problem of [null, "validity unknown"]) {
-    const signs = await read({ evidence: { problem }, stallMs: 40_000 }, { overlap: "none" });
-    expect(signs).toMatchObject({ hasFailed: true, wait: "the run was suspended for 40 s" });
+    const facts = await read({ evidence: { problem }, stallMs: 40_000 }, { overlap: "none" });
+    expect(facts).toMatchObject({ hasFailed: true, wait: "the run was suspended for 40 s" });
   }
 });
 

@@ -1,9 +1,16 @@
 import { expect, it } from "vitest";
 import { createFailure, type Failure } from "./examined-attempt.fixture.ts";
-import { readVirtualTimeSigns } from "./virtual-time-signs.ts";
+import { readVirtualTimeFacts } from "./virtual-time-facts.ts";
 
-async function read(failure: Failure, { hasFaults = false, mayHideRealIo = false, isForeign = false }) {
-  return readVirtualTimeSigns(...(await createFailure(failure)), { hasFaults, mayHideRealIo, isForeign });
+async function read(
+  failure: Failure,
+  { hasFaults = false, mayHideRealIo = false, isEmulatedRuntime = false },
+) {
+  return readVirtualTimeFacts(...(await createFailure(failure)), {
+    hasFaults,
+    mayHideRealIo,
+    isEmulatedRuntime,
+  });
 }
 
 it.each([
@@ -15,18 +22,21 @@ it.each([
 });
 
 it("a wrong answer is not due to real I/O, even if the node is stuck too", async () => {
-  const signs = await read({ anomaly: "wrong-answer" }, { mayHideRealIo: true });
-  expect(signs).toMatchObject({ mayBeStuck: true, mayAwaitRealIo: false });
+  const facts = await read({ anomaly: "wrong-answer" }, { mayHideRealIo: true });
+  expect(facts).toMatchObject({ mayBeStuck: true, mayAwaitRealIo: false });
 });
 
 it.each<[string, NonNullable<Failure["evidence"]>, boolean, boolean]>([
   ["a wrong answer of a program for Deno may be due to a gap", {}, true, true],
-  ["so may an extra test that was too short", { problem: null, excuse: "too short" }, true, true],
+  ["so may an extra test that was too short", { problem: null, inconclusiveReason: "too short" }, true, true],
   ["that of a program for Node is not", {}, false, false],
   ["nor is a storm", { problem: "storm" }, true, false],
   ["a crash has rules of its own", { status: "crashed" }, true, false],
-])("%s", async (_, evidence, isForeign, mayHaveMetGap) => {
-  expect(await read({ evidence }, { isForeign })).toMatchObject({ hasFailed: true, mayHaveMetGap });
+])("%s", async (_, evidence, isEmulatedRuntime, mayHaveHitShimError) => {
+  expect(await read({ evidence }, { isEmulatedRuntime })).toMatchObject({
+    hasFailed: true,
+    mayHaveHitShimError,
+  });
 });
 
 it.each([true, false])("a failure has faults as its options do: %s", async (hasFaults) => {

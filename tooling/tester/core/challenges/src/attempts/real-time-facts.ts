@@ -9,15 +9,15 @@ import type { Part } from "../challenges.ts";
 import { hasAnsweredRequest } from "../judge-extra-test.ts";
 import { describeWait, findAnyWait, wasStartCrowded } from "../machine-load.ts";
 import { findRecovery } from "../recovery.ts";
-import type { Signs } from "./attempt.ts";
-import { type ExaminedAttempt, readTraceSigns } from "./signs.ts";
+import type { AttemptFacts } from "./attempt.ts";
+import { type ExaminedAttempt, readTraceFacts } from "./facts.ts";
 
 export const SHORT_RECOVERY_SECONDS = 1;
 
 /** Which other clusters ran at the same time as this attempt. */
 export type Overlap = "none" | "own runs" | "other parts";
 
-export interface RealTimeFacts {
+export interface RealTimeContext {
   readonly overlap: Overlap;
   /**
    * Whether the nodes both read and wrote a file during this part. Counts only files that we cannot hide from
@@ -38,33 +38,37 @@ export function hasShortRecovery({
   return planned.kind === "extra" && conditions.clock === "real" && conditions.hasShortRecovery;
 }
 
-export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: RealTimeFacts): Signs {
+export function readRealTimeFacts(
+  part: Part,
+  attempt: ExaminedAttempt,
+  context: RealTimeContext,
+): AttemptFacts {
   const { planned, evidence, run } = attempt;
-  const { overlap, hasUsedFile = false, mayCarryFile = false } = facts;
+  const { overlap, hasUsedFile = false, mayCarryFile = false } = context;
   const judged = run.outcome.kind === "judged" ? run.outcome.judged : null;
   const isShort = hasShortRecovery(attempt);
-  const signs = {
-    ...readTraceSigns(part, evidence, run),
+  const facts = {
+    ...readTraceFacts(part, evidence, run),
     hasOverlapped: overlap !== "none",
     sendsLate: planned.kind === "extra" && !isShort && judged !== null && sendsLate(judged.run),
   };
-  if (evidence.problem === null) return signs;
-  if (!signs.isProven && describeSuspension(run.machineLoad) !== null)
-    return { ...signs, hasOverlapped: false };
+  if (evidence.problem === null) return facts;
+  if (!facts.isProven && describeSuspension(run.machineLoad) !== null)
+    return { ...facts, hasOverlapped: false };
 
   // If a node uses no files and stops replying, a concurrent cluster is not to blame. Another cluster could
   // take the node's port, but then the node would have failed at startup.
   const isOwnSilence = evidence.hasFallenSilent === true && !hasUsedFile;
   const mayTimeCure =
     !evidence.isProven && !evidence.hasFallenSilent && judged !== null && hasAnsweredRequest(judged.run);
-  const signsOfProblem = {
-    ...signs,
+  const factsOfProblem = {
+    ...facts,
     hasDelayedMessages: run.outcome.kind === "judged" && run.outcome.hasDelayedMessages === true,
     mayNeedLongerRecovery: isShort && mayTimeCure,
-    hasOverlapped: signs.hasOverlapped && !isOwnSilence,
+    hasOverlapped: facts.hasOverlapped && !isOwnSilence,
     mayCarryFile,
   };
-  return planned.name === "process" ? doubtProcessRun(signsOfProblem, attempt, overlap) : signsOfProblem;
+  return planned.name === "process" ? doubtProcessRun(factsOfProblem, attempt, overlap) : factsOfProblem;
 }
 
 /**
@@ -72,20 +76,20 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
  * so we require stronger evidence to overturn the pass. If even a short delay could explain the failure, the
  * failure counts as unproven.
  */
-function doubtProcessRun(signs: Signs, { run }: ExaminedAttempt, overlap: Overlap): Signs {
+function doubtProcessRun(facts: AttemptFacts, { run }: ExaminedAttempt, overlap: Overlap): AttemptFacts {
   const { outcome, machineLoad } = run;
   const mayBeDelayed = mayFollowShortDelay(run);
   // An overlap with other parts can explain any failure, because their processes may use the same port. An
   // overlap with simulated runs can only cause a delay.
   const hasOverlapped =
-    overlap === "other parts" || (overlap !== "none" && (!signs.isProven || mayBeDelayed));
+    overlap === "other parts" || (overlap !== "none" && (!facts.isProven || mayBeDelayed));
   // If the nodes competed for CPU during startup, attribute the failed setup to machine load.
-  if (signs.hasSetupFailed && !signs.isProven && wasStartCrowded(machineLoad))
-    return { ...signs, hasOverlapped, wait: "the nodes' start kept every processor busy" };
+  if (facts.hasSetupFailed && !facts.isProven && wasStartCrowded(machineLoad))
+    return { ...facts, hasOverlapped, wait: "the nodes' start kept every processor busy" };
   const wait =
     mayBeDelayed && outcome.kind === "judged" && machineLoad !== null ? findAnyWait(machineLoad) : null;
-  if (wait === null) return { ...signs, hasOverlapped };
-  return { ...signs, hasOverlapped, isProven: false, wait: describeWait(wait) };
+  if (wait === null) return { ...facts, hasOverlapped };
+  return { ...facts, hasOverlapped, isProven: false, wait: describeWait(wait) };
 }
 
 /**

@@ -15,7 +15,7 @@ const SPECIFIER = /\b(?:from|import|require)[\s(]*["']([^"'\n]+)["']/g;
 const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 
 /** Returns the text of the entry point, and of each file outside `node_modules` that it imports, directly or not. */
-export async function readAuthorsFiles(entry: string): Promise<readonly string[]> {
+export async function readUserFiles(entry: string): Promise<readonly string[]> {
   const texts: string[] = [];
   // The loop also visits the files that it adds.
   const files = new Set([realpathSync(entry)]);

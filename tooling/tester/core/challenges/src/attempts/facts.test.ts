@@ -3,7 +3,7 @@ import { parseTestArguments } from "@gossip-glomers/engine/data";
 import type { TraceEvent } from "@gossip-glomers/trace";
 import { describe, expect, it } from "vitest";
 import { PARTS } from "../challenges.ts";
-import { readTraceSigns } from "./signs.ts";
+import { readTraceFacts } from "./facts.ts";
 
 describe("how far a run has got", () => {
   /** n0 gets two requests before 1.5 s and one after, and n1 gets two. The main phase lasts 2 s. */
@@ -27,7 +27,7 @@ describe("how far a run has got", () => {
     ];
     const [part] = PARTS;
     if (part === undefined) throw new Error("no challenge");
-    const { requests, failedAfter } = readTraceSigns(
+    const { requests, failedAfter } = readTraceFacts(
       part,
       { run: "smoke", status: "crashed", problem: "crash", metrics: [] },
       {

@@ -3,7 +3,7 @@ import type { FatalMistake } from "@gossip-glomers/simulator";
 import type { TraceEvent } from "@gossip-glomers/trace";
 import type { RunOutcome } from "./outcome.ts";
 
-export interface Recording extends RunEnding {
+export interface SimulationOutput extends RunEnding {
   readonly events: readonly TraceEvent[];
 }
 

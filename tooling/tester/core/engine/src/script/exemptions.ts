@@ -19,7 +19,7 @@ import {
 const REJECTIONS: ReadonlySet<string> = new Set(["not-supported", "malformed-request"]);
 
 /** Whether this scripted operation could fail with the same error on a correct node. */
-export function isExcusedInScript(run: Run, op: Operation, hasFaults: boolean): boolean {
+export function isExemptInScript(run: Run, op: Operation, hasFaults: boolean): boolean {
   const name = nameError(run, op);
   if (name === undefined) return false;
   return STATE_ERROR_NAMES.has(name) || (hasFaults && !REJECTIONS.has(name));
