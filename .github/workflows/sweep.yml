@@ -77,7 +77,7 @@ jobs:
       - uses: ./.github/actions/toolchains
       - run: pnpm install --frozen-lockfile
       - run: pnpm exec turbo run build --filter=glomers
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with:
           pattern: sweep-*
           path: found

@@ -65,7 +65,7 @@ runs:
       run: bash "$GITHUB_ACTION_PATH/maelstrom.sh" prepare
     - name: Install Java
       if: steps.prepare.outputs.java == 'missing'
-      uses: actions/setup-java@0f481fcb613427c0f801b606911222b5b6f3083a # v5.5.0
+      uses: actions/setup-java@d1374f8ac74474200d16ef8ecee22c7ae7a51880 # v6.3.0
       with:
         distribution: temurin
         java-version: ${{ inputs.java-version }}
