@@ -15,12 +15,6 @@ function checkNodeVersion() {
   const found = process.versions.node;
   if (found.localeCompare(oldest, "en", { numeric: true }) >= 0) return;
   process.stderr.write(`This repository needs Node ${oldest} or newer, but this is Node ${found}.\n`);
-  // npx puts `node_modules/.bin` first on the PATH, so a Node in there hides the user's own.
-  if (process.execPath.includes("/node_modules/")) {
-    process.stderr.write(
-      `That Node is ${process.execPath}. To use your own, delete that node_modules folder.\n`,
-    );
-  }
   process.exit(1);
 }
 
