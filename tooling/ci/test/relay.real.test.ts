@@ -1,7 +1,7 @@
-/** Runs the relay from the README of `protocol` on localhost, with two nodes. */
+/** Runs the example relay of `protocol` on localhost, with two nodes. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdtempSync, writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -18,6 +18,8 @@ const { scratch } = createReadersProject();
 const page = documents.find(({ path }) => path === "packages/protocol/README.md")?.text ?? "";
 for (const [name, source] of Object.entries(extractExamples(page)))
   writeFileSync(join(scratch, name), source);
+// The page tells its reader to copy the relay into their project.
+copyFileSync(join(root, "packages/protocol/examples/relay.ts"), join(scratch, "relay.ts"));
 
 /** Returns two ports that were free a moment ago. Both are held at once, so that they differ. */
 async function findFreePorts(): Promise<readonly number[]> {
