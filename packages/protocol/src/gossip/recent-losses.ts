@@ -1,5 +1,6 @@
 /**
- * Tells whether the network is losing packets, from the gaps in the peers' sequence numbers.
+ * Tells whether the network is losing packets, from the gaps in the peers' sequence numbers. Redundant
+ * packets (`link.ts`) cost bytes, so a node sends them only while it sees losses.
  *
  * When latency varies, most gaps come from reordering. So a packet no longer counts as lost once it arrives.
  * The time for which it was missing becomes the *reordering window*. A later gap counts as a loss only after
