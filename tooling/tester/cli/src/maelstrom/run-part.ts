@@ -6,6 +6,7 @@ import {
   type Attempt,
   type Conditions,
   collectMetrics,
+  DEFAULT_REAL_TIME_FACTS,
   decide,
   type Evidence,
   examineLoad,
@@ -84,7 +85,8 @@ export async function runPartOnMaelstrom(
     const isComplete = runFolder !== undefined && interruption.cause === null;
     const rechecked = isComplete ? recheck(runFolder, readSettings(getTestArguments(part))) : null;
     const evidence = examineResult(part, result, rechecked);
-    const facts = { ...readFacts(part, evidence), hasOverlapped: overlapsWith === "other parts" };
+    const real = { ...DEFAULT_REAL_TIME_FACTS, hasOverlapped: overlapsWith === "other parts" };
+    const facts = { ...readFacts(part, evidence), real };
     return {
       conditions,
       facts,

@@ -12,7 +12,7 @@ import type { EnvironmentProblem } from "./attempts/attempt.ts";
 import { findCondition, findMissedCondition, listRequirements, type Part } from "./challenges.ts";
 import { type CloseFigure, findCloseFigures } from "./close-figures.ts";
 import type { Condition } from "./conditions.ts";
-import { type Evidence, type MetricEntries, PROBLEMS_BY_STATUS } from "./evidence.ts";
+import { describeProblem, type Evidence, type MetricEntries } from "./evidence.ts";
 import { isAdvisory } from "./extra-tests.ts";
 import { type Grade, gradeRun } from "./grade.ts";
 import { nameRun } from "./name-run.ts";
@@ -110,7 +110,7 @@ export function decide(part: Part, allEvidence: readonly Evidence[]): Verdict {
   const isDecidedByFigures = failed === undefined && shown.isOverBudget !== true;
   const facts = {
     run: shown.run,
-    shortfalls: failed === undefined ? misses : [appendRun(failed.problem, failed), ...misses],
+    shortfalls: failed === undefined ? misses : [describeForScripts(failed), ...misses],
     screenShortfalls: failed === undefined ? screenMisses : [describeForScreen(failed), ...screenMisses],
     missed: limits?.missed ?? [],
     condition: null,
@@ -146,11 +146,11 @@ function hasWrongResult({ problem, isOnlyRace }: Evidence): boolean {
   return problem !== null && !isOnlyRace;
 }
 
-function explainProblem({ problem, stoppedBy, isOnlyRace }: Evidence): string | null {
-  if (stoppedBy === "failed setup") return "a node could not be set up";
-  if (stoppedBy === "other error") return "the test stopped";
-  if (isOnlyRace) return "data race";
-  return problem === PROBLEMS_BY_STATUS.invalid ? "incorrect behaviour" : problem;
+function explainProblem(failed: Evidence): string | null {
+  if (failed.crash?.kind === "setup") return "a node could not be set up";
+  if (failed.crash?.kind === "stopped") return "the test stopped";
+  if (failed.isOnlyRace) return "data race";
+  return failed.problem === "invalid" ? "incorrect behaviour" : describeProblem(failed);
 }
 
 /**
@@ -164,8 +164,9 @@ function describeForScreen(failed: Evidence): string {
 }
 
 /** Keep this wording stable, because scripts may read it in `--json`. */
-function appendRun(problem: string | null, { run }: Evidence): string {
-  return run === "official" ? `${problem}` : `${problem} in the ${run} run`;
+function describeForScripts(failed: Evidence): string {
+  const place = failed.run === "official" ? "" : ` in the ${failed.run} run`;
+  return `${describeProblem(failed)}${place}`;
 }
 
 /** Grades the official test's metrics. Returns null if a crash or a rule violation makes them meaningless. */

@@ -7,6 +7,7 @@ import { isService, type MachineLoad, type TraceEvent } from "@gossip-glomers/tr
 import type { EnvironmentProblem } from "./attempts/attempt.ts";
 import { hasDemand, listRequirements, type Part } from "./challenges.ts";
 import type { Check } from "./conditions.ts";
+import { type CrashFacts, findCrash, PLAIN_CRASH } from "./crash.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
 import { findFailedCheck, hasEndedInStorm } from "./failed-check.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
@@ -26,18 +27,22 @@ import { findRequirementViolation, type LabelledViolation } from "./requirement-
 
 export type MetricEntries = readonly (readonly [MetricName, number | null])[];
 
+/**
+ * Why a run fails its part. For a `violation`, `Evidence.violation` gives the details. `not run` means that the
+ * program could not be started as a process.
+ */
+export type Problem = "invalid" | "validity unknown" | "crash" | "storm" | "violation" | "not run";
+
 /** The facts about one run, as plain data that a worker can send. Fields that do not apply are omitted. */
 export interface Evidence extends LoadEvidence {
   readonly run: RunName;
   readonly status: Status;
-  /**
-   * Why the run fails the challenge, in a few words, or null. `decide` checks performance limits separately.
-   */
-  readonly problem: string | null;
+  /** Null if the run has no problem. `decide` checks performance limits separately. */
+  readonly problem: Problem | null;
   /** The check that found the problem. Null or omitted if the problem proves nothing about the nodes. */
   readonly check?: Check | null;
-  /** Why the run was aborted. An aborted run has the status `crashed` even if no node crashed. */
-  readonly stoppedBy?: "failed setup" | "other error";
+  /** How the run crashed. A run that had to be stopped counts as crashed, even if no node exited. */
+  readonly crash?: CrashFacts | undefined;
   readonly metrics: MetricEntries;
   /**
    * Whether the run was stopped for sending too many messages. Its only metric is then a lower bound on
@@ -72,17 +77,22 @@ export interface Evidence extends LoadEvidence {
   readonly environmentProblem?: EnvironmentProblem | null;
 }
 
-export const PROBLEMS_BY_STATUS: { readonly [status in Status]: string | null } = {
+export const PROBLEMS_BY_STATUS: { readonly [status in Status]: Problem | null } = {
   valid: null,
   invalid: "invalid",
   unknown: "validity unknown",
   crashed: "crash",
 };
 
-const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: string } = {
+const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: Problem } = {
   exit: "crash",
   "broken handler": "invalid",
 };
+
+/** Returns the run's problem in a few words. Keep the wording stable, because scripts may read it in `--json`. */
+export function describeProblem({ problem, violation }: Evidence): string | null {
+  return problem === "violation" && violation !== undefined ? violation.label : problem;
+}
 
 /**
  * Adds a real-time run's CPU load to the evidence. Also records whether the load could have caused the
@@ -118,8 +128,10 @@ function collectFacts(part: Part, planned: PlannedRun, { outcome, options }: Fin
   const { name: run, kind, budget } = planned;
   if (run === "no services") {
     const violation = outcome.kind === "judged" ? findServiceDependency(outcome.judged.run) : null;
-    const facts = { run, status, metrics: [], problem: null };
-    return violation === null ? facts : { ...facts, problem: violation.label, violation, isProven: true };
+    // This test checks only for the violation, so it does not tell one kind of crash from another.
+    const crash = status === "crashed" ? PLAIN_CRASH : undefined;
+    const facts = { run, status, metrics: [], problem: null, crash };
+    return violation === null ? facts : { ...facts, problem: "violation", violation, isProven: true };
   }
   if (status === "unknown" && budget !== undefined && exceedsBudget(outcome.events, budget)) {
     return {
@@ -136,10 +148,10 @@ function collectFacts(part: Part, planned: PlannedRun, { outcome, options }: Fin
     status,
     metrics: [...readReportedMetrics(outcome.results)],
     isProven: isNodesFault(outcome),
-    ...(kind === "extra" ? examineExtraTest(outcome, options) : { problem: nameProblem(outcome) }),
+    crash: findCrash(outcome),
+    ...(kind === "extra" ? examineExtraTest(outcome, options) : { problem: findProblem(outcome) }),
   };
-  if (outcome.kind === "crashed")
-    return { ...evidence, stoppedBy: outcome.hasSetupFailed ? "failed setup" : "other error" };
+  if (outcome.kind === "crashed") return evidence;
 
   const { judged } = outcome;
   const measured: Evidence = {
@@ -158,7 +170,7 @@ function collectFacts(part: Part, planned: PlannedRun, { outcome, options }: Fin
   const ignored = kind === "extra" ? null : findIgnoredRequests(judged.run);
   const violation = findRequirementViolation(part, judged.run) ?? (planned.demandsAnswers ? ignored : null);
   if (violation === null) return { ...measured, hasIgnoredRequests: ignored !== null };
-  return { ...measured, problem: violation.label, violation, isProven: true };
+  return { ...measured, problem: "violation", violation, isProven: true };
 }
 
 function isServiceReply(event: TraceEvent): boolean {
@@ -176,7 +188,7 @@ function examineExtraTest(
   return { problem: hasFailed(status) ? PROBLEMS_BY_STATUS[status] : "storm" };
 }
 
-function nameProblem(outcome: UnexplainedOutcome): string | null {
+function findProblem(outcome: UnexplainedOutcome): Problem | null {
   const status = getStatus(outcome);
   return status === "unknown" && hasEndedInStorm(outcome) ? "storm" : PROBLEMS_BY_STATUS[status];
 }

@@ -4,6 +4,8 @@ export {
   type AttemptFacts,
   type Cause,
   type Conditions,
+  DEFAULT_REAL_TIME_FACTS,
+  DEFAULT_VIRTUAL_TIME_FACTS,
   getFirstConditions,
 } from "./attempts/attempt.ts";
 export { readFacts } from "./attempts/facts.ts";
@@ -28,10 +30,12 @@ export { readVirtualTimeFacts } from "./attempts/virtual-time-facts.ts";
 export * from "./challenges.ts";
 export { type CloseFigure, findCloseFigures } from "./close-figures.ts";
 export { type Check, type Condition, type ConditionId, getCondition } from "./conditions.ts";
+export { PLAIN_CRASH } from "./crash.ts";
 export { decide, findNextRun, isProcessRunDue, type Verdict } from "./decide.ts";
 export { deriveMetrics } from "./derived-metrics.ts";
 export {
   collectMetrics,
+  describeProblem,
   type Evidence,
   examineRun,
   PROBLEMS_BY_STATUS,

@@ -4,7 +4,7 @@ import { inVirtualTime, parseTestArguments, runAndJudge } from "@gossip-glomers/
 import { kv, type Node, txnRwRegister } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { PARTS } from "../src/challenges.ts";
-import { examineRun } from "../src/evidence.ts";
+import { describeProblem, examineRun } from "../src/evidence.ts";
 import { planRuns } from "../src/plan.ts";
 
 type Save = (write: () => Promise<unknown>, node: Node, count: number) => Promise<unknown>;
@@ -29,7 +29,7 @@ async function findProblem(save: Save, seed: number): Promise<string | null> {
   }
   const options = parseTestArguments([...planned.args, "--module", "any"]);
   const outcome = await runAndJudge({ options, seed, environment: inVirtualTime(server) });
-  return examineRun(part, planned, { outcome, options }).problem;
+  return describeProblem(examineRun(part, planned, { outcome, options }));
 }
 
 test.each<[string, Save, boolean]>([

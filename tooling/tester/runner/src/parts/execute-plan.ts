@@ -145,7 +145,7 @@ async function repeatRun(
 
   announceMove(settings, position, need);
   const attempt = await runner.repeat(position, request);
-  if (attempt.facts.hasSetupFailed && !failed.facts.hasSetupFailed)
+  if (attempt.facts.crash?.kind === "setup" && failed.facts.crash?.kind !== "setup")
     settings.notify("The program does not start as a process, so the run stays in virtual time.");
   return attempt;
 }
@@ -156,7 +156,10 @@ function findMove({ replaced }: Settlement<MadeAttempt>, directory: string): Mov
   if (last === undefined) return null;
   if (last.facts.realTimeNeed !== undefined) return last.facts.realTimeNeed;
   const headline = describeRun(last.run, null, directory).findings[0]?.headline ?? "A node crashed.";
-  return { cause: last.facts.hasCrashed ? "crash" : "lack", reason: `Only in virtual time: ${headline}` };
+  return {
+    cause: last.facts.crash === undefined ? "lack" : "crash",
+    reason: `Only in virtual time: ${headline}`,
+  };
 }
 
 function announceMove({ notify }: PlanSettings, { planned, earlier }: Position, move: MoveReason): void {

@@ -5,8 +5,10 @@
 import {
   type AttemptFacts,
   type Conditions,
+  DEFAULT_VIRTUAL_TIME_FACTS,
   examineRun,
   type Part,
+  PLAIN_CRASH,
   type PlannedRun,
   readVirtualTimeFacts,
 } from "@gossip-glomers/challenges";
@@ -140,7 +142,7 @@ async function repeatOneAtATime(
   const { problem, inconclusiveReason } = examineRun(part, planned, repeat);
   return {
     hasFailed: problem !== null || inconclusiveReason === "too short",
-    hasUsedDisk: repeat.ioReach !== "none",
+    virtual: { ...DEFAULT_VIRTUAL_TIME_FACTS, hasUsedDisk: repeat.ioReach !== "none" },
   };
 }
 
@@ -167,6 +169,5 @@ async function checkForCrash(
     trace: crashWatch,
     mutesOutput: true,
   });
-  const hasCrashed = getStatus(outcome) === "crashed";
-  return { hasFailed: hasCrashed, hasCrashed };
+  return getStatus(outcome) === "crashed" ? { hasFailed: true, crash: PLAIN_CRASH } : { hasFailed: false };
 }

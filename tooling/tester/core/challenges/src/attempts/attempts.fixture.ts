@@ -13,9 +13,9 @@ const MAX_ATTEMPTS = 100;
 /** Makes the attempts that the table asks for. */
 export function settleWith(
   first: Conditions,
-  getSigns: (index: number, conditions: Conditions) => AttemptFacts,
+  getFacts: (index: number, conditions: Conditions) => AttemptFacts,
 ): Played {
-  let attempts: Attempts<Attempt> = [{ conditions: first, facts: getSigns(0, first) }];
+  let attempts: Attempts<Attempt> = [{ conditions: first, facts: getFacts(0, first) }];
   const requests: Played["requests"][number][] = [];
   for (;;) {
     const settlement = settle(attempts);
@@ -24,7 +24,7 @@ export function settleWith(
     requests.push({ cause: next.cause, failed: counted });
     attempts = [
       ...attempts,
-      { conditions: next.conditions, facts: getSigns(attempts.length, next.conditions) },
+      { conditions: next.conditions, facts: getFacts(attempts.length, next.conditions) },
     ];
   }
 }

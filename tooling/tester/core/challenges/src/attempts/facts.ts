@@ -13,7 +13,7 @@ import {
 } from "@gossip-glomers/trace";
 import type { Part } from "../challenges.ts";
 import { gradeFigures } from "../decide.ts";
-import type { Evidence } from "../evidence.ts";
+import { describeProblem, type Evidence } from "../evidence.ts";
 import { describeOverload, describeWait, findWaitBehindMisses } from "../machine-load.ts";
 import type { PlannedRun } from "../plan.ts";
 import { isFinal } from "../recovery.ts";
@@ -70,23 +70,21 @@ export function readTraceFacts(
   evidence: Evidence,
   { outcome, options }: Pick<ExaminedAttempt["run"], "outcome" | "options">,
 ): AttemptFacts {
-  const { status, problem, stoppedBy, isProven } = evidence;
+  const { problem, crash, isProven } = evidence;
   const facts = {
     ...readFacts(part, evidence),
     requests: countAtBusiestNode(listMainRequests(outcome.events)),
-    hasCrashed: status === "crashed",
-    hasSetupFailed: stoppedBy === "failed setup",
-    wasStopped: stoppedBy === "other error",
+    crash,
     symptom: nameSymptom(evidence, outcome),
   };
   if (problem === null) return facts;
   const failedAfter = countRequestsToFailure(outcome, options.timeLimitSeconds);
   if (outcome.kind === "crashed") {
-    const { realTimeNeed, hasExceededLimit = false, isStorm = false } = outcome;
-    const crash = { ...facts, mayBeStuck: true, hasExceededLimit, isStorm };
+    const { realTimeNeed } = outcome;
+    const stopped = { ...facts, mayBeStuck: true };
     // Omit `failedAfter` if the run stopped because it needs real time. The node did not fail, so the retry
     // has no request count to match.
-    return realTimeNeed === undefined ? { ...crash, failedAfter } : { ...crash, realTimeNeed };
+    return realTimeNeed === undefined ? { ...stopped, failedAfter } : { ...stopped, realTimeNeed };
   }
   const { run, listAnomalies } = outcome.judged;
   return {
@@ -98,14 +96,12 @@ export function readTraceFacts(
 }
 
 /**
- * Returns a name for what went wrong, even if the run was excused as "too short". That excuse means that one
- * operation type never succeeded, but the run does not fail the part.
+ * Returns a label for what went wrong. An extra test that was "too short" gets one too, although it does not
+ * fail the part, because one of its operation types never succeeded.
  */
-function nameSymptom(
-  { problem, inconclusiveReason }: Evidence,
-  outcome: UnexplainedOutcome,
-): string | undefined {
-  if (problem === null) return inconclusiveReason === "too short" ? inconclusiveReason : undefined;
+function nameSymptom(evidence: Evidence, outcome: UnexplainedOutcome): string | undefined {
+  const problem = describeProblem(evidence);
+  if (problem === null) return evidence.inconclusiveReason === "too short" ? "too short" : undefined;
   const anomalies = outcome.kind === "judged" ? outcome.judged.listAnomalies() : [];
   return anomalies.find(({ isTolerated }) => !isTolerated)?.kind ?? problem;
 }

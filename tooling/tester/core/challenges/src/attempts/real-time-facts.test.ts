@@ -18,7 +18,7 @@ it.each<[string, boolean, RealTimeContext, boolean]>([
   ["it cannot silence a node", true, { overlap: "other parts" }, false],
   ["unless through a file", true, { overlap: "own runs", hasUsedFile: true }, true],
 ])("a neighbouring cluster: %s", async (_, hasFallenSilent, facts, hasOverlapped) => {
-  expect(await read({ evidence: { hasFallenSilent } }, facts)).toMatchObject({ hasOverlapped });
+  expect(await read({ evidence: { hasFallenSilent } }, facts)).toMatchObject({ real: { hasOverlapped } });
 });
 
 describe("a crash in the process run", () => {
@@ -55,12 +55,14 @@ describe("a crash in the process run", () => {
     ["need not if the node calls nobody", "c1", "own runs", false],
     ["must recur alone if another part can have held a port", "c1", "other parts", true],
   ])("%s", async (_, dest, overlap, hasOverlapped) => {
-    expect(await read({ ...crash, events: sendTo(dest) }, { overlap })).toMatchObject({ hasOverlapped });
+    expect(await read({ ...crash, events: sendTo(dest) }, { overlap })).toMatchObject({
+      real: { hasOverlapped },
+    });
   });
 });
 
 it("a suspended run is repeated even if it seems to pass, and is blamed on nothing else", async () => {
-  for (const problem of [null, "validity unknown"]) {
+  for (const problem of [null, "validity unknown"] as const) {
     const facts = await read({ evidence: { problem }, stallMs: 40_000 }, { overlap: "none" });
     expect(facts).toMatchObject({ hasFailed: true, wait: "the run was suspended for 40 s" });
   }

@@ -9,7 +9,7 @@ import type { Part } from "../challenges.ts";
 import { hasAnsweredRequest } from "../judge-extra-test.ts";
 import { describeWait, findAnyWait, wasStartCrowded } from "../machine-load.ts";
 import { findRecovery } from "../recovery.ts";
-import type { AttemptFacts } from "./attempt.ts";
+import { type AttemptFacts, DEFAULT_REAL_TIME_FACTS, type RealTimeFacts } from "./attempt.ts";
 import { type ExaminedAttempt, readTraceFacts } from "./facts.ts";
 
 export const SHORT_RECOVERY_SECONDS = 1;
@@ -47,49 +47,56 @@ export function readRealTimeFacts(
   const { overlap, hasUsedFile = false, mayCarryFile = false } = context;
   const judged = run.outcome.kind === "judged" ? run.outcome.judged : null;
   const isShort = hasShortRecovery(attempt);
-  const facts = {
-    ...readTraceFacts(part, evidence, run),
+  const facts = readTraceFacts(part, evidence, run);
+  const real: RealTimeFacts = {
+    ...DEFAULT_REAL_TIME_FACTS,
     hasOverlapped: overlap !== "none",
     sendsLate: planned.kind === "extra" && !isShort && judged !== null && sendsLate(judged.run),
   };
-  if (evidence.problem === null) return facts;
+  if (evidence.problem === null) return { ...facts, real };
   if (!facts.isProven && describeSuspension(run.machineLoad) !== null)
-    return { ...facts, hasOverlapped: false };
+    return { ...facts, real: { ...real, hasOverlapped: false } };
 
   // If a node uses no files and stops replying, a concurrent cluster is not to blame. Another cluster could
   // take the node's port, but then the node would have failed at startup.
   const isOwnSilence = evidence.hasFallenSilent === true && !hasUsedFile;
-  const mayTimeCure =
+  const mayNeedMoreTime =
     !evidence.isProven && !evidence.hasFallenSilent && judged !== null && hasAnsweredRequest(judged.run);
-  const factsOfProblem = {
+  const failure: RealTimeFailure = {
     ...facts,
-    hasDelayedMessages: run.outcome.kind === "judged" && run.outcome.hasDelayedMessages === true,
-    mayNeedLongerRecovery: isShort && mayTimeCure,
-    hasOverlapped: facts.hasOverlapped && !isOwnSilence,
-    mayCarryFile,
+    real: {
+      ...real,
+      hasDelayedMessages: run.outcome.kind === "judged" && run.outcome.hasDelayedMessages === true,
+      mayNeedLongerRecovery: isShort && mayNeedMoreTime,
+      hasOverlapped: real.hasOverlapped && !isOwnSilence,
+      mayCarryFile,
+    },
   };
-  return planned.name === "process" ? doubtProcessRun(factsOfProblem, attempt, overlap) : factsOfProblem;
+  return planned.name === "process" ? doubtProcessRun(failure, attempt, overlap) : failure;
 }
+
+type RealTimeFailure = AttemptFacts & { readonly real: RealTimeFacts };
 
 /**
  * The process run confirms a virtual-time pass with real processes. It competes with the simulation for CPU,
  * so we require stronger evidence to overturn the pass. If even a short delay could explain the failure, the
  * failure counts as unproven.
  */
-function doubtProcessRun(facts: AttemptFacts, { run }: ExaminedAttempt, overlap: Overlap): AttemptFacts {
+function doubtProcessRun(facts: RealTimeFailure, { run }: ExaminedAttempt, overlap: Overlap): AttemptFacts {
   const { outcome, machineLoad } = run;
   const mayBeDelayed = mayFollowShortDelay(run);
   // An overlap with other parts can explain any failure, because their processes may use the same port. An
   // overlap with simulated runs can only cause a delay.
   const hasOverlapped =
     overlap === "other parts" || (overlap !== "none" && (!facts.isProven || mayBeDelayed));
+  const real = { ...facts.real, hasOverlapped };
   // If the nodes competed for CPU during startup, attribute the failed setup to machine load.
-  if (facts.hasSetupFailed && !facts.isProven && wasStartCrowded(machineLoad))
-    return { ...facts, hasOverlapped, wait: "the nodes' start kept every processor busy" };
+  if (facts.crash?.kind === "setup" && !facts.isProven && wasStartCrowded(machineLoad))
+    return { ...facts, real, wait: "the nodes' start kept every processor busy" };
   const wait =
     mayBeDelayed && outcome.kind === "judged" && machineLoad !== null ? findAnyWait(machineLoad) : null;
-  if (wait === null) return { ...facts, hasOverlapped };
-  return { ...facts, hasOverlapped, isProven: false, wait: describeWait(wait) };
+  if (wait === null) return { ...facts, real };
+  return { ...facts, real, isProven: false, wait: describeWait(wait) };
 }
 
 /**

@@ -1,6 +1,15 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type AttemptFacts, type Conditions, getFirstConditions } from "./attempt.ts";
+import { PLAIN_CRASH } from "../crash.ts";
+import {
+  type AttemptFacts,
+  type Conditions,
+  DEFAULT_REAL_TIME_FACTS,
+  DEFAULT_VIRTUAL_TIME_FACTS,
+  getFirstConditions,
+  type RealTimeFacts,
+  type VirtualTimeFacts,
+} from "./attempt.ts";
 import { type Played, settleWith } from "./attempts.fixture.ts";
 import { doesPartMove, getNextConditions } from "./settle.ts";
 import { ATTEMPT_TABLE } from "./table.ts";
@@ -9,26 +18,39 @@ const VIRTUAL = getFirstConditions("virtual", true);
 const VIRTUAL_ONLY = getFirstConditions("virtual");
 const REAL = getFirstConditions("real");
 
+const STOPPED = { ...PLAIN_CRASH, kind: "stopped" } as const;
+
+function inVirtual(facts: AttemptFacts, changes: Partial<VirtualTimeFacts>): AttemptFacts {
+  return { ...facts, virtual: { ...DEFAULT_VIRTUAL_TIME_FACTS, ...facts.virtual, ...changes } };
+}
+
+function inReal(facts: AttemptFacts, changes: Partial<RealTimeFacts>): AttemptFacts {
+  return { ...facts, real: { ...DEFAULT_REAL_TIME_FACTS, ...changes } };
+}
+
 const pass: AttemptFacts = { hasFailed: false, requests: 100 };
 const failure: AttemptFacts = { hasFailed: true };
-const crash: AttemptFacts = { ...failure, hasCrashed: true, isProven: true, failedAfter: 30 };
-const endlessLoop: AttemptFacts = { ...crash, wasStopped: true, hasExceededLimit: true };
-const noStart: AttemptFacts = { ...crash, hasSetupFailed: true, failedAfter: 0 };
+const crash: AttemptFacts = { ...failure, crash: PLAIN_CRASH, isProven: true, failedAfter: 30 };
+const endlessLoop: AttemptFacts = { ...crash, crash: { ...STOPPED, hasExceededLimit: true } };
+const noStart: AttemptFacts = { ...crash, crash: { ...PLAIN_CRASH, kind: "setup" }, failedAfter: 0 };
 const impossible: AttemptFacts = { ...failure, obstacle: "no process" };
 const delayed: AttemptFacts = { ...failure, mayBeStuck: true, wait: "900 ms" };
 const overloaded: AttemptFacts = { ...failure, mayBeStuck: true, overload: "300 MB" };
 const unsupported: AttemptFacts = {
   ...failure,
-  hasCrashed: true,
+  crash: STOPPED,
   realTimeNeed: { cause: "lack", reason: "a socket" },
 };
 const overBudget: AttemptFacts = {
   ...failure,
-  hasCrashed: true,
+  crash: STOPPED,
   realTimeNeed: { cause: "budget", reason: "too much" },
 };
-const gap: AttemptFacts = { ...failure, mayHaveHitShimError: true, symptom: "never-succeeded" };
-const lostValue: AttemptFacts = { ...failure, mayNeedLongerRecovery: true };
+const gap: AttemptFacts = inVirtual(
+  { ...failure, symptom: "never-succeeded" },
+  { mayHaveHitShimError: true },
+);
+const lostValue: AttemptFacts = inReal(failure, { mayNeedLongerRecovery: true });
 
 /** Attempts beyond the given ones pass. */
 function play(first: Conditions, facts: readonly AttemptFacts[]): Played {
@@ -43,7 +65,7 @@ function describeEnd({ counted, environmentProblem, replaced }: Played): string 
 }
 
 it.each<[string, Conditions, AttemptFacts[], string]>([
-  ["a failure with no sign stands", REAL, [failure], "failed in real"],
+  ["a failure that no rule explains stands", REAL, [failure], "failed in real"],
   ["an unsupported feature moves its run", VIRTUAL, [unsupported, pass], "passed in real"],
   ["a process that fails after a move counts", VIRTUAL, [unsupported, failure], "failed in real"],
   [
@@ -61,19 +83,19 @@ it.each<[string, Conditions, AttemptFacts[], string]>([
   [
     "a server that waits for real I/O moves",
     VIRTUAL,
-    [{ ...failure, mayAwaitRealIo: true }, unsupported, pass],
+    [inVirtual(failure, { mayAwaitRealIo: true }), unsupported, pass],
     "passed in real",
   ],
   [
     "a server that is only stuck fails",
     VIRTUAL,
-    [{ ...failure, mayAwaitRealIo: true }, failure],
+    [inVirtual(failure, { mayAwaitRealIo: true }), failure],
     "failed in virtual",
   ],
   [
     "a run that has shown a bug does not move",
     VIRTUAL,
-    [{ ...overBudget, hasShownBug: true }, failure],
+    [inVirtual(overBudget, { hasShownBug: true }), failure],
     "failed in virtual",
   ],
   ["a run over its budget moves", VIRTUAL, [overBudget, pass], "passed in real"],
@@ -81,7 +103,7 @@ it.each<[string, Conditions, AttemptFacts[], string]>([
   [
     "but it keeps its limits",
     VIRTUAL,
-    [{ ...overBudget, hasExceededLimit: true }, impossible],
+    [{ ...overBudget, crash: { ...STOPPED, hasExceededLimit: true } }, impossible],
     "not judged: budget",
   ],
   ["a crash that a process avoids is ours", VIRTUAL, [crash, crash, pass], "passed in real in full"],
@@ -96,11 +118,16 @@ it.each<[string, Conditions, AttemptFacts[], string]>([
   [
     "a crash that needs a fault is the node's",
     VIRTUAL,
-    [{ ...crash, hasFaults: true }, pass],
+    [inVirtual(crash, { hasFaults: true }), pass],
     "failed in virtual",
   ],
   ["so is one that needs its seed", VIRTUAL, [crash, pass], "failed in virtual"],
-  ["so is one in a storm", VIRTUAL, [{ ...crash, isStorm: true }], "failed in virtual"],
+  [
+    "so is one in a storm",
+    VIRTUAL,
+    [{ ...crash, crash: { ...STOPPED, isStorm: true } }],
+    "failed in virtual",
+  ],
   ["so is any under --virtual", VIRTUAL_ONLY, [crash], "failed in virtual"],
   [
     "an endless loop only silences a process",
@@ -114,13 +141,13 @@ it.each<[string, Conditions, AttemptFacts[], string]>([
   [
     "a control that ends before the node uses its disk proves nothing",
     VIRTUAL,
-    [{ ...gap, hasUsedDisk: true }, pass, pass],
+    [inVirtual(gap, { hasUsedDisk: true }), pass, pass],
     "passed in real in full",
   ],
   [
     "but no process excuses a failure that may need a fault",
     VIRTUAL,
-    [{ ...gap, hasUsedDisk: true, hasFaults: true }, pass],
+    [inVirtual(gap, { hasUsedDisk: true, hasFaults: true }), pass],
     "failed in virtual",
   ],
   ["the same failure on both clocks keeps its report", VIRTUAL, [gap, failure, gap], "failed in virtual"],
@@ -135,62 +162,56 @@ it.each<[string, Conditions, AttemptFacts[], string]>([
   [
     "nor is an attempt that says nothing",
     REAL,
-    [{ ...impossible, hasOverlapped: true }],
+    [inReal(impossible, { hasOverlapped: true })],
     "not judged: obstacle",
   ],
   [
     "a storm experiment may cause a failure",
     REAL,
-    [{ ...failure, hasDelayedMessages: true }, pass],
+    [inReal(failure, { hasDelayedMessages: true }), pass],
     "passed in real, warned",
   ],
   ["so may a short recovery", REAL, [lostValue, pass], "passed in real, warned"],
   [
     "nodes that still send needed the time",
     REAL,
-    [lostValue, { ...pass, sendsLate: true }],
+    [lostValue, inReal(pass, { sendsLate: true })],
     "passed in real",
   ],
   [
     "a missing reply did not",
     REAL,
-    [
-      { ...lostValue, hasMissingReply: true },
-      { ...pass, sendsLate: true },
-    ],
+    [{ ...lostValue, hasMissingReply: true }, inReal(pass, { sendsLate: true })],
     "passed in real, warned",
   ],
   [
     "a carried file leaves no verdict",
     REAL,
-    [
-      { ...crash, mayCarryFile: true },
-      { ...failure, carriedFile: "n0" },
-    ],
+    [inReal(crash, { mayCarryFile: true }), { ...failure, carriedFile: "n0" }],
     "not judged: old files",
   ],
   [
     "a file that no cluster carries is no excuse",
     REAL,
-    [{ ...crash, mayCarryFile: true }, pass],
+    [inReal(crash, { mayCarryFile: true }), pass],
     "failed in real",
   ],
   [
     "a mistake beside another cluster is not withdrawn",
     REAL,
-    [{ ...crash, hasOverlapped: true }, pass],
+    [inReal(crash, { hasOverlapped: true }), pass],
     "not judged: overlap",
   ],
   [
     "nor by a repeat that cannot run",
     REAL,
-    [{ ...crash, hasOverlapped: true }, impossible],
+    [inReal(crash, { hasOverlapped: true }), impossible],
     "not judged: overlap",
   ],
   [
     "a node that cannot start beside another cluster is repeated",
     REAL,
-    [{ ...noStart, hasOverlapped: true }, pass],
+    [inReal(noStart, { hasOverlapped: true }), pass],
     "passed in real, warned",
   ],
   ["a failure under load is repeated", REAL, [delayed, pass], "passed in real, warned"],
@@ -261,26 +282,29 @@ describe("for any facts", async () => {
     isProven: fc.boolean(),
     requests: fc.nat(3),
     failedAfter: rarely(fc.nat(3)),
-    hasCrashed: fc.boolean(),
-    hasSetupFailed: flag,
-    wasStopped: flag,
-    hasExceededLimit: flag,
-    isStorm: flag,
+    crash: fc.oneof(
+      fc.constant(undefined),
+      fc.record({ kind: fc.constantFrom("exit", "setup", "stopped"), isStorm: flag, hasExceededLimit: flag }),
+    ),
     mayBeStuck: flag,
-    hasFaults: flag,
-    realTimeNeed: rarely(fc.record({ cause: fc.constantFrom("lack", "budget"), reason: fc.constant("") })),
-    hasShownBug: flag,
-    mayAwaitRealIo: flag,
-    mayHaveHitShimError: flag,
-    hasUsedDisk: flag,
-    symptom: rarely(fc.constantFrom("invalid", "too short")),
-    hasDelayedMessages: flag,
-    mayNeedLongerRecovery: flag,
     hasMissingReply: flag,
-    sendsLate: flag,
-    mayCarryFile: flag,
+    symptom: rarely(fc.constantFrom("invalid", "too short")),
+    realTimeNeed: rarely(fc.record({ cause: fc.constantFrom("lack", "budget"), reason: fc.constant("") })),
     carriedFile: rarely(fc.constant("n0")),
-    hasOverlapped: flag,
+    virtual: fc.record({
+      hasFaults: flag,
+      hasShownBug: flag,
+      mayAwaitRealIo: flag,
+      mayHaveHitShimError: flag,
+      hasUsedDisk: flag,
+    }),
+    real: fc.record({
+      hasDelayedMessages: flag,
+      mayNeedLongerRecovery: flag,
+      sendsLate: flag,
+      mayCarryFile: flag,
+      hasOverlapped: flag,
+    }),
     wait: rarely(fc.constant("900 ms")),
     overload: rarely(fc.constant("300 MB")),
   });
@@ -340,7 +364,7 @@ describe("for any facts", async () => {
     for (const { counted, requests } of games) {
       const hasMistake = requests.some(
         ({ failed: { facts, conditions } }) =>
-          conditions.clock !== "virtual" && facts.isProven && !facts.hasSetupFailed,
+          conditions.clock !== "virtual" && facts.isProven && facts.crash?.kind !== "setup",
       );
       if (hasMistake) expect(counted.facts.hasFailed).toBe(true);
     }

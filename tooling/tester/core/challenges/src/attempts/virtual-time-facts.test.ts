@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { PLAIN_CRASH } from "../crash.ts";
 import { createFailure, type Failure } from "./examined-attempt.fixture.ts";
 import { readVirtualTimeFacts } from "./virtual-time-facts.ts";
 
@@ -18,12 +19,14 @@ it.each([
   ["it does not if its runtime reports all I/O", false, false, false],
   ["a wrong answer is not due to real I/O", true, true, false],
 ])("%s", async (_, isProven, mayHideRealIo, mayAwaitRealIo) => {
-  expect(await read({ evidence: { isProven } }, { mayHideRealIo })).toMatchObject({ mayAwaitRealIo });
+  expect(await read({ evidence: { isProven } }, { mayHideRealIo })).toMatchObject({
+    virtual: { mayAwaitRealIo },
+  });
 });
 
 it("a wrong answer is not due to real I/O, even if the node is stuck too", async () => {
   const facts = await read({ anomaly: "wrong-answer" }, { mayHideRealIo: true });
-  expect(facts).toMatchObject({ mayBeStuck: true, mayAwaitRealIo: false });
+  expect(facts).toMatchObject({ mayBeStuck: true, virtual: { mayAwaitRealIo: false } });
 });
 
 it.each<[string, NonNullable<Failure["evidence"]>, boolean, boolean]>([
@@ -31,14 +34,14 @@ it.each<[string, NonNullable<Failure["evidence"]>, boolean, boolean]>([
   ["so may an extra test that was too short", { problem: null, inconclusiveReason: "too short" }, true, true],
   ["that of a program for Node is not", {}, false, false],
   ["nor is a storm", { problem: "storm" }, true, false],
-  ["a crash has rules of its own", { status: "crashed" }, true, false],
+  ["a crash has rules of its own", { status: "crashed", crash: PLAIN_CRASH }, true, false],
 ])("%s", async (_, evidence, isEmulatedRuntime, mayHaveHitShimError) => {
   expect(await read({ evidence }, { isEmulatedRuntime })).toMatchObject({
     hasFailed: true,
-    mayHaveHitShimError,
+    virtual: { mayHaveHitShimError },
   });
 });
 
 it.each([true, false])("a failure has faults as its options do: %s", async (hasFaults) => {
-  expect(await read({}, { hasFaults })).toMatchObject({ hasFaults, hasShownBug: false });
+  expect(await read({}, { hasFaults })).toMatchObject({ virtual: { hasFaults, hasShownBug: false } });
 });

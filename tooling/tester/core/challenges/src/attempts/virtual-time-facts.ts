@@ -25,7 +25,10 @@ export async function readVirtualTimeFacts(
 ): Promise<AttemptFacts> {
   const facts = readTraceFacts(part, evidence, run);
   const mayHaveHitShimError =
-    isEmulatedRuntime && facts.symptom !== undefined && !facts.hasCrashed && evidence.problem !== "storm";
+    isEmulatedRuntime &&
+    facts.symptom !== undefined &&
+    facts.crash === undefined &&
+    evidence.problem !== "storm";
   // Count the run as failed if we suspect a bug in our runtime emulation. Such a bug may break one handler on
   // every call, and an extra test would otherwise blame its own short duration.
   if (!facts.hasFailed && !mayHaveHitShimError) return facts;
@@ -35,17 +38,19 @@ export async function readVirtualTimeFacts(
     outcome.judged.interrupted === null &&
     !outcome.judged.listAnomalies().some(isWrongAnswer);
   const isOverBudget =
-    conditions.hasBudget && facts.realTimeNeed?.cause === "budget" && !facts.hasExceededLimit;
+    conditions.hasBudget && facts.realTimeNeed?.cause === "budget" && !facts.crash?.hasExceededLimit;
   return {
     ...facts,
     hasFailed: true,
-    mayHaveHitShimError,
-    hasUsedDisk: evidence.hasUsedIo === true,
-    hasFaults: hasFaults || outcome.events.some(({ kind }) => kind === "preempt"),
-    mayAwaitRealIo: mayHideRealIo && mayBeDelayed && facts.mayBeStuck === true,
-    // Search the partial trace for a bug only if the run is an extra test. Extra tests are stopped after
-    // their clients finish, and are small enough to check quickly.
-    hasShownBug: isOverBudget && planned.kind === "extra" && (await showsBug(run)),
+    virtual: {
+      mayHaveHitShimError,
+      hasUsedDisk: evidence.hasUsedIo === true,
+      hasFaults: hasFaults || outcome.events.some(({ kind }) => kind === "preempt"),
+      mayAwaitRealIo: mayHideRealIo && mayBeDelayed && facts.mayBeStuck === true,
+      // Search the partial trace for a bug only if the run is an extra test. Extra tests are stopped after
+      // their clients finish, and are small enough to check quickly.
+      hasShownBug: isOverBudget && planned.kind === "extra" && (await showsBug(run)),
+    },
   };
 }
 
