@@ -3,26 +3,47 @@
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import { type Datum, type DatumRecord, Float, isRecord } from "@gossip-glomers/trace";
 
+interface Unit {
+  /** The text that follows a value. */
+  readonly suffix: string;
+  /** Null if the unit is not a duration. */
+  readonly msPerUnit: number | null;
+}
+
+const UNITLESS: Unit = { suffix: "", msPerUnit: null };
+const MILLISECONDS: Unit = { suffix: " ms", msPerUnit: 1 };
+const SECONDS: Unit = { suffix: " s", msPerUnit: 1000 };
+
+export type ReportedMetricName =
+  "msgs/op" | "server messages" | "availability" | "median latency" | "max latency" | "worst lag";
+
+export type DerivedMetricName =
+  "max side latency" | "failed sends while cut" | "unstored adds" | "anomalies vs. causal";
+
+interface ReportedMetric {
+  readonly name: ReportedMetricName;
+  readonly unit: Unit;
+  readonly path: Path;
+}
+
 /** The metrics that Maelstrom reports, with their paths in results.edn (MAELSTROM.md 17.1). */
-const REPORTED_METRICS = [
-  { name: "msgs/op", unit: "", path: ["net", "servers", "msgs-per-op"] },
-  { name: "server messages", unit: "", path: ["net", "servers", "msg-count"] },
-  { name: "availability", unit: "", path: ["availability", "ok-fraction"] },
-  { name: "median latency", unit: " ms", path: ["workload", "stable-latencies", 0.5] },
-  { name: "max latency", unit: " ms", path: ["workload", "stable-latencies", 1] },
-  { name: "worst lag", unit: " s", path: ["workload", "worst-realtime-lag", "lag"] },
-] as const;
+const REPORTED_METRICS: readonly ReportedMetric[] = [
+  { name: "msgs/op", unit: UNITLESS, path: ["net", "servers", "msgs-per-op"] },
+  { name: "server messages", unit: UNITLESS, path: ["net", "servers", "msg-count"] },
+  { name: "availability", unit: UNITLESS, path: ["availability", "ok-fraction"] },
+  { name: "median latency", unit: MILLISECONDS, path: ["workload", "stable-latencies", 0.5] },
+  { name: "max latency", unit: MILLISECONDS, path: ["workload", "stable-latencies", 1] },
+  { name: "worst lag", unit: SECONDS, path: ["workload", "worst-realtime-lag", "lag"] },
+];
 
 /** The units of the metrics that we derive from a run ourselves, in `derived-metrics.ts`. */
-export const DERIVED_METRIC_UNITS = {
-  "max side latency": " ms",
-  "failed sends while cut": "",
-  "unstored adds": "",
-  "anomalies vs. causal": "",
-} as const;
+export const DERIVED_METRIC_UNITS: { readonly [name in DerivedMetricName]: Unit } = {
+  "max side latency": MILLISECONDS,
+  "failed sends while cut": UNITLESS,
+  "unstored adds": UNITLESS,
+  "anomalies vs. causal": UNITLESS,
+};
 
-export type ReportedMetricName = (typeof REPORTED_METRICS)[number]["name"];
-export type DerivedMetricName = keyof typeof DERIVED_METRIC_UNITS;
 export type MetricName = ReportedMetricName | "server bytes" | DerivedMetricName;
 
 /** A metric that the results do not contain is absent from the map. */
@@ -31,10 +52,14 @@ export type ReportedMetrics = ReadonlyMap<ReportedMetricName, number>;
 /** Null means that the metric does not apply to the run, for example because it had no partition. */
 export type Metrics = ReadonlyMap<MetricName, number | null>;
 
-const UNITS: ReadonlyMap<string, string> = new Map([
-  ...REPORTED_METRICS.map(({ name, unit }): [string, string] => [name, unit]),
+const UNITS: ReadonlyMap<string, Unit> = new Map([
+  ...REPORTED_METRICS.map(({ name, unit }): [string, Unit] => [name, unit]),
   ...Object.entries(DERIVED_METRIC_UNITS),
 ]);
+
+function getUnit(name: MetricName): Unit {
+  return UNITS.get(name) ?? UNITLESS;
+}
 
 export function readReportedMetrics(results: DatumRecord): ReportedMetrics {
   const metrics = new Map<ReportedMetricName, number>();
@@ -57,9 +82,8 @@ export function collectRunMetrics(
 
 /** Converts a metric's value to milliseconds. Returns null if the metric is not a duration. */
 export function toMilliseconds(name: MetricName, value: number): number | null {
-  const unit = UNITS.get(name);
-  if (unit === " s") return value * 1000;
-  return unit === " ms" ? value : null;
+  const { msPerUnit } = getUnit(name);
+  return msPerUnit === null ? null : value * msPerUnit;
 }
 
 /**
@@ -68,7 +92,7 @@ export function toMilliseconds(name: MetricName, value: number): number | null {
  */
 export function formatMetric(name: MetricName, value: number, digits = 4): string {
   const rounded = Number(value.toPrecision(digits));
-  return name === "server bytes" ? formatBytes(rounded) : `${rounded}${UNITS.get(name) ?? ""}`;
+  return name === "server bytes" ? formatBytes(rounded) : `${rounded}${getUnit(name).suffix}`;
 }
 
 function formatBytes(bytes: number): string {
