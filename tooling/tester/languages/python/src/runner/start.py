@@ -4,7 +4,7 @@ import sys
 
 MODULES_AT_START = frozenset(sys.modules)
 
-# Python has put this folder first, unless PYTHONSAFEPATH is set.
+# Python puts this folder first on `sys.path`, unless PYTHONSAFEPATH is set. In that case, add it ourselves.
 if getattr(sys.flags, "safe_path", False):
     sys.path.insert(0, __file__.rpartition("/")[0])
 

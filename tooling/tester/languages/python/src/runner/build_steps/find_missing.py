@@ -1,4 +1,4 @@
-"""Prints `missing` if an import of NAME would fail, with the packages that the program's interpreter has.
+"""Prints `missing` if the program's interpreter cannot find the module NAME.
 
     find_missing.py FOLDER NAME
 

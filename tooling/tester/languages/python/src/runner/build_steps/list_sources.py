@@ -1,8 +1,8 @@
-"""Follows a program's imports to its user's files, and compiles them without running any.
+"""Finds the user's files by following a program's imports, and checks their syntax without running them.
 
     list_sources.py SCRIPT FOLDER [OTHER_FOLDER ...]
 
-FOLDER is the program's `sys.path[0]`. The others are those that it may add to its path. Prints
+FOLDER is the program's `sys.path[0]`. The program may add the other folders to its path. Prints
 `{"paths": [...], "firstPackage": {...}}`, or `{"error": {...}}` for a syntax error in a file that the program
 is certain to import.
 """
@@ -19,13 +19,14 @@ from collections.abc import Iterator
 from importlib.util import find_spec
 from typing import NamedTuple
 
-# Code that may make an import find more than the interpreter would.
+# Matches code that may change the import search, so that an import finds modules which we would miss.
 CHANGES_SEARCH = re.compile(r"\bsys\.(path|modules|meta_path)\b|\bfrom sys import\b|\b(site|pip)\b")
 
 
 class Source(NamedTuple):
     path: str
-    # False if its import may never run, may be caught, or may find another file.
+    # Whether the program is certain to import this file. False if the import may never run, its error may be
+    # caught, or it may resolve to another file.
     is_certain: bool
 
 
@@ -110,7 +111,10 @@ def changes_search(path: str) -> bool:
 
 
 def find_first_package(script: str, folder: str, paths: list[str]) -> dict[str, object] | None:
-    """Only the first is certain to be searched as usual, because a package may change the search too."""
+    """Returns the first third-party import, if it is certain to use the default search path.
+
+    Later imports are not checked, because the first package may itself change the search path.
+    """
     try:
         package = next(list_packages(script, folder, set()), None)
         return None if package is None or any(changes_search(path) for path in paths) else package
@@ -119,7 +123,10 @@ def find_first_package(script: str, folder: str, paths: list[str]) -> dict[str, 
 
 
 def list_sources(script: str, folders: list[str]) -> list[str]:
-    """Raises SyntaxError only for a file that the program is certain to import."""
+    """Lists the script and the user's files that it may import.
+
+    Raises SyntaxError only for a file that the program is certain to import.
+    """
     sources = [Source(script, True)]
     # The loop also visits the sources that it adds.
     for source in sources:
@@ -131,7 +138,8 @@ def list_sources(script: str, folders: list[str]) -> list[str]:
             error.filename = source.path
             raise
         except (OSError, ValueError):
-            # The run reports an unreadable file or a null byte, if it gets there.
+            # Skip an unreadable file, or one with a null byte. The run reports the error if it imports the
+            # file.
             continue
         for imported in list_imports(source, tree, folders):
             if imported not in sources:

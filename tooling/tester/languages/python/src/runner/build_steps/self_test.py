@@ -1,4 +1,4 @@
-"""An echo node that waits in each way that the runner replaces. Together, the waits for one reply take 0.4 s."""
+"""An echo node that calls each blocking API that the runner replaces. Each reply takes 0.4 s."""
 
 import asyncio
 import json

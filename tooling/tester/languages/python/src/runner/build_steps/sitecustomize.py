@@ -1,6 +1,7 @@
-"""Describes the interpreter that is about to run a program, and ends it before the program's first line.
+"""Prints a description of the interpreter, and exits before the user's program starts.
 
-Python imports a module of this name as it starts. Any version must be able to run this one, so that it can be named.
+Python imports a module named `sitecustomize` at startup. This file must run on every version, even Python 2,
+so that an error message can name an unsupported interpreter.
 """
 
 import json
@@ -9,7 +10,8 @@ import platform
 import sys
 import sysconfig
 
-# A launcher such as Poetry is itself written in Python, and must go on. Python 2 has no `argv` yet.
+# Do nothing in a launcher that is itself written in Python, such as Poetry. Python 2 has no `sys.argv` at
+# this point, so assume that it runs the script.
 if not hasattr(sys, "argv") or os.path.realpath(sys.argv[0]) == os.environ["GLOMERS_PROBED_SCRIPT"]:
     files = [getattr(module, "__file__", None) for module in list(sys.modules.values())]
     description = {

@@ -1,1 +1,1 @@
-"""Runs an unchanged Python program in virtual time, on the user's own CPython. `main.py` has the idea."""
+"""Runs an unmodified Python program in virtual time, on the user's own CPython. Start at `main.py`."""

@@ -1,6 +1,8 @@
-"""Sets the cores of the simulator's thread and of the nodes, as `host/src/process/shared-core.ts` asks.
+"""Pins the simulator's thread and the nodes to one CPU core, at the request of
+`host/src/process/shared-core.ts`.
 
-The fork server does this, and no node, because a node's garbage collector would then run at other times.
+The fork server does the pinning. If a node did, the extra allocations would change when its garbage collector
+runs, and so change the run.
 """
 
 from __future__ import annotations
@@ -19,21 +21,26 @@ PROCESSOR_FIELD = 36
 _get_cores: Any = getattr(os, "sched_getaffinity", None)
 _set_cores: Any = getattr(os, "sched_setaffinity", None)
 
-#: A program may size a pool by its cores, so it sees these even while it is pinned.
+#: The cores that `os.sched_getaffinity` reports. We hide the pinning, because a program may size a thread
+#: pool by this set.
 _visible_cores: set[int] = set()
 
 
-def place(is_pinned: bool, simulator_pid: int, simulator_thread: int, *node_pids: int) -> None:
-    """This only saves time, so it may fail: a sandbox may forbid it, or a thread may just have ended."""
+def set_affinity(is_pinned: bool, simulator_pid: int, simulator_thread: int, *node_pids: int) -> None:
+    """Pins all the given threads and processes to the simulator's current core, or unpins them.
+
+    Errors are ignored, because pinning is only an optimization. A sandbox may forbid it, or a thread may just
+    have exited.
+    """
     if _set_cores is None:
         return
     with contextlib.suppress(OSError):
         if is_pinned:
             cores = {_read_latest_core(simulator_pid, simulator_thread)}
         else:
-            # The simulator's main thread is never pinned, so it has the cores to restore.
+            # The simulator's main thread is never pinned, so copy its affinity.
             cores = _get_cores(simulator_pid)
-            # A server that replaces a lost one has inherited the pin.
+            # Unpin this process too. A restarted fork server inherits the simulator's pinning.
             _set_own_cores(0, cores)
         for thread in [simulator_thread, *_list_threads(node_pids)]:
             with contextlib.suppress(OSError):

@@ -1,4 +1,8 @@
-"""The node's side of the protocol in `host/src/process/protocol.ts`."""
+"""The node's side of the protocol in `host/src/process/protocol.ts`.
+
+The simulator sends a request for each turn. The node replies with a list of *effects*: tuples that describe
+what it did during the turn, such as a write to stdout.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +14,10 @@ from typing import NoReturn
 REQUESTS_FD = 3
 REPLIES_FD = 4
 READ_BYTES = 1 << 16
+#: The wake-up time of a node that has no pending timer.
 ONLY_FOR_INPUT = -1
-#: More are sent ahead, so that the simulator can end a loop that prints for ever.
+#: Once this much output is pending, we send it in mid-turn, so that the simulator can stop an endless
+#: printing loop.
 MAX_UNSENT_BYTES = 1 << 18
 
 # The originals, before other modules of the runner replace them.
@@ -20,12 +26,13 @@ _write = os.write
 _dup2 = os.dup2
 exit_process = os._exit
 
-# `JSONEncoder.encode` would build this anew for each reply, which takes longer than the encoding.
+# Create the encoder once. `JSONEncoder.encode` would create one per reply, which costs more than the
+# encoding.
 _encode = make_encoder(
     None, json.JSONEncoder().default, encode_basestring_ascii, None, ":", ",", False, False, True
 )
 
-#: What the node has done since its last reply.
+#: The effects since the last reply.
 effects: list[tuple[object, ...]] = []
 _unsent_bytes = 0
 
@@ -46,7 +53,7 @@ def emit_write(kind: str, data: bytes, *place: object) -> None:
 
 
 def ask(*question: object) -> bytes:
-    """Asks the simulator for something that it has and the node lacks. No time passes, and no other thread runs."""
+    """Requests data from the simulator. No virtual time passes, and no other thread runs meanwhile."""
     emit("ask", *question)
     reply()
     return receive()[1]
@@ -61,7 +68,8 @@ def finish(*effect: object) -> NoReturn:
 
 def reply(clock: int = 0, wake_at: int = ONLY_FOR_INPUT) -> None:
     global _unsent_bytes
-    # Encoding may start the garbage collector, whose destructors may add effects.
+    # Send a copy, because encoding may trigger the garbage collector, and destructors may emit further
+    # effects.
     batch = effects[:]
     del effects[: len(batch)]
     _unsent_bytes = 0
@@ -76,7 +84,7 @@ def read_requests_from(fd: int) -> None:
 
 
 def receive() -> tuple[list[bytes], bytes]:
-    """Waits for a request, and returns the words of its head and its payload."""
+    """Waits for a request. Returns the words of its header line, and its payload."""
     data = _read_or_exit()
     while b"\n" not in data:
         data += _read_or_exit()

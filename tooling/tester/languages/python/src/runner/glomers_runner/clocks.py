@@ -1,4 +1,4 @@
-"""`time` and `datetime`, on the simulator's clock."""
+"""Patches `time` and `datetime` to use the simulator's clock."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _has_read_wall = False
 
 def read_wall_ns() -> int:
     global _has_read_wall
-    # The fork server reads it too, when it imports `logging` ahead of the program.
+    # Report only reads during a turn. The fork server also reads the clock, when it preloads `logging`.
     if not _has_read_wall and scheduler.is_in_turn:
         _has_read_wall = True
         channel.emit("wall")
@@ -76,7 +76,10 @@ def install() -> None:
 
 
 def _patch_datetime(module: ModuleType) -> None:
-    """Changes the C types in place. A subclass would differ in `repr`, in `type(x) is`, and for native packages."""
+    """Patches the C types in place.
+
+    A subclass would be visible to the program through `repr` and `type(x) is`, and to native packages.
+    """
 
     def now(cls: Any, tz: object = None) -> Any:
         return cls.fromtimestamp(read_wall(), tz)

@@ -1,4 +1,4 @@
-"""The simulated file descriptors: the standard streams, and the pairs of sockets that wake an event loop."""
+"""Simulates file descriptors: the standard streams, and the socket pairs that wake an event loop."""
 
 from __future__ import annotations
 
@@ -36,10 +36,11 @@ class Pipe:
 
 def _write_stdout(data: bytes) -> None:
     me = scheduler.current
+    # Output counts as progress, so reset the counters that detect busy-waiting.
     me.polls = 0
     if me.has_spun:
         me.rounds = 0
-    # The caller is `write`, so the user's frames begin beneath that.
+    # Skip this frame and that of `write` when looking for the user's line.
     channel.emit_write("out", data, *find_sender(data, sys._getframe(2)))
 
 
@@ -57,7 +58,7 @@ def read(fd: int, count: int) -> bytes:
     if pipe is None:
         return real_read(fd, count)
     while not pipe.data:
-        # The real descriptor carries nothing, but knows whether a read may block.
+        # The real descriptor carries no data, but it still stores the program's non-blocking flag.
         if not os.get_blocking(fd):
             raise BlockingIOError(errno.EAGAIN, WOULD_BLOCK)
         strands.note_reading()
@@ -74,7 +75,7 @@ def write(fd: int, buffer: Any) -> int:
     writer = writers.get(fd)
     if writer is None:
         return _real_write(fd, buffer)
-    # As the real function does, `memoryview` refuses a string.
+    # `memoryview` raises TypeError for a string, just as the real `os.write` does.
     data = buffer if type(buffer) is bytes else bytes(memoryview(buffer))
     writer(data)
     return len(data)

@@ -18,11 +18,13 @@ class Identity(NamedTuple):
 def serve() -> Identity:
     """Forks a node for each request, and returns only in those nodes."""
     channel.receive()
+    # The first request starts the server. Serve from a child process, and let the parent exit.
     if not _fork():
         channel.exit_process(0)
-    # The kernel then reaps the nodes.
+    # Ignore SIGCHLD, so that the kernel reaps exited nodes.
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
-    # A collection in a node would otherwise write to, and so copy, every page that the server has filled.
+    # Freeze the heap. Otherwise a garbage collection in a node would write to every shared page, and the
+    # kernel would have to copy them all.
     gc.collect()
     gc.freeze()
     while True:
@@ -34,7 +36,8 @@ def serve() -> Identity:
     fd = os.open(requests, os.O_RDONLY)
     channel.read_requests_from(fd)
     os.unlink(requests)
-    # The garbage collector must start from the same counts, however many nodes came before.
+    # Reset the garbage collector's counters, so that a run does not depend on how many nodes were forked
+    # before.
     gc.collect()
     return identity
 
@@ -46,7 +49,7 @@ def _await_fork_request() -> tuple[Identity, bytes]:
         if kind == b"fork":
             seed, pid = map(int, words)
             return Identity(seed, pid), payload
-        affinity.place(kind == b"pin", *map(int, words))
+        affinity.set_affinity(kind == b"pin", *map(int, words))
         channel.reply()
 
 

@@ -1,4 +1,6 @@
-"""Notices what only a real process can do, so that the node runs in real time instead of being misjudged."""
+"""Detects operations that virtual time cannot simulate, so that the node moves to real time and is not
+misjudged.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +17,7 @@ from .unsupported import give_up, refuse
 DATA_DIRECTORY = os.environ.get("GLOMERS_DATA_DIR", "")
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 
-#: The audit events (PEP 578) of each action.
+#: Maps the description of each unsupported operation to its audit events (PEP 578).
 EVENTS = {
     "starts a process": "subprocess.Popen os.fork os.forkpty os.posix_spawn os.system os.exec",
     "opens a socket": "socket.bind socket.connect socket.sendto socket.sendmsg",
@@ -28,7 +30,7 @@ EVENTS = {
     "calls native code through ctypes": "ctypes.dlsym",
 }
 
-#: These wait in native code, or use processes and files without an audit event.
+#: Unsupported modules. They block in native code, or use processes and files without raising an audit event.
 NATIVE_MODULES = frozenset("uvloop gevent eventlet trio _multiprocessing _posixshmem _dbm _gdbm".split())
 
 
@@ -41,10 +43,11 @@ def _check_open(path: object, _mode: object, flags: int) -> None:
     if name == os.devnull:
         return
     if flags & WRITE_FLAGS:
-        # `logging` makes its path absolute, with a working directory that the process will not have.
+        # Omit the working directory from the message. `logging` adds it to a relative path, but a real
+        # process would run in another directory.
         folder, base_name = os.path.split(name)
         give_up(f"writes the file {base_name if folder == os.getcwd() else name}")
-    # These have the machine's chance, clocks and processes.
+    # These files expose the real machine's randomness, clocks and processes.
     if name.startswith(("/dev/", "/proc/")):
         give_up(f"reads {name}")
 
@@ -60,7 +63,9 @@ def _check_import(name: str, *_: object) -> None:
 
 
 def watch_events() -> None:
-    """Call it in the node, after the fork server has done what a node must not."""
+    """Installs the audit hook. Call this after the fork, because the fork server performs forbidden
+    operations.
+    """
     checks: dict[str, Callable[..., None]] = {
         "open": _check_open,
         "import": _check_import,
@@ -71,7 +76,8 @@ def watch_events() -> None:
     for action, events in EVENTS.items():
         checks.update(dict.fromkeys(events.split(), refuse(action)))
 
-    # Each `id`, `sys._getframe` and `frame.f_code` calls this too, so the runner uses them sparingly.
+    # `id`, `sys._getframe` and `frame.f_code` also raise audit events. The runner avoids them where it can,
+    # because each one calls this hook.
     def audit(event: str, args: tuple[Any, ...]) -> None:
         if event in checks:
             checks[event](*args)
@@ -87,7 +93,7 @@ def install() -> None:
         alarm=wait_for_signal,
         setitimer=wait_for_signal,
         raise_signal=refuse("sends a signal"),
-        # Nobody sends a node a signal that it survives.
+        # Block forever, because the simulator never sends a signal that a node survives.
         pause=lambda: scheduler.wait(),
     )
     replace_builtins(_thread, interrupt_main=refuse("sends a signal"))

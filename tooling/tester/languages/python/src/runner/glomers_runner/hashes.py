@@ -1,4 +1,9 @@
-"""Hashes objects by their age. The default hash is an address, so a set of them would change its order between runs."""
+"""Gives objects deterministic hashes.
+
+The default hash derives from an object's address, so a set of objects would iterate in a different order in
+each run. We number the objects instead, in the order in which they are first hashed. That number is the
+object's *age*.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,8 @@ from .values import identify
 
 T = TypeVar("T")
 
-#: By the object's address. An attribute would show in `vars`, and from there get into messages.
+#: Maps an object's address to its age and a weak reference. We cannot store the age in an attribute, because
+#: that would appear in `vars`, and could end up in messages.
 _ages: dict[int, tuple[int, object]] = {}
 _age_count = itertools.count(1)
 
@@ -45,8 +51,10 @@ def _find_hidden_hash(cls: type) -> Any:
 
 
 def hash_by_age(cls: T) -> T:
-    """Decorates each of the user's classes. It leaves one with a hash of its own alone."""
-    # A protocol would demand each of its attributes.
+    """A decorator that `rewrite/sites.py` adds to every user class. It does not change a class that defines a
+    hash.
+    """
+    # Skip a `Protocol`, because `isinstance` would then require the added attribute.
     if not isinstance(cls, type) or getattr(cls, "_is_protocol", False):
         return cls
     current: object = cls.__hash__
@@ -56,12 +64,12 @@ def hash_by_age(cls: T) -> T:
 
 
 def _derive(base: type) -> Any:
-    """A type that is written in C cannot be changed."""
+    """Returns a subclass that hashes by age. Used for types that are written in C, which we cannot patch."""
     return hash_by_age(type(base.__name__, (base,), {"__module__": base.__module__}))
 
 
 def _patch_event_loop(module: ModuleType) -> None:
-    # `asyncio.Future` itself stays, because a task must be an instance of it.
+    # Do not replace `asyncio.Future` itself, because tasks must remain instances of it.
     future = _derive(module.futures.Future)
     replace(module.BaseEventLoop, create_future=lambda loop: future(loop=loop))
 

@@ -1,4 +1,4 @@
-"""Records which strand holds each of the user's locks, and since which line."""
+"""Records which thread or task holds each of the user's locks, and which line acquired it."""
 
 from __future__ import annotations
 
@@ -7,14 +7,16 @@ from types import FrameType
 
 from . import scheduler, sources, values
 
-#: The methods of locks and conditions, between the user's line and our own locks.
+#: Lock and condition methods. Their frames may lie between the user's line and our lock implementation.
 LOCKING_METHODS = frozenset(("acquire", "release", "__enter__", "__exit__", "__aenter__", "__aexit__"))
 
-#: The lines that have taken a lock which another strand then released.
+#: The lines that acquired a lock which a different strand later released.
 handed_over: set[sources.Position] = set()
 
 
 class Hold:
+    """One acquisition of a lock: by which strand, for which message, at which line, and when."""
+
     __slots__ = ("strand", "message_id", "position", "since")
 
     def __init__(self, position: sources.Position) -> None:
@@ -29,7 +31,7 @@ class Hold:
 
 
 def note_acquire() -> Hold | None:
-    """A lock's `acquire` calls this. Returns None if the lock is a library's own affair."""
+    """Called by a lock's `acquire`. Returns None if a library took the lock for its own purposes."""
     frame: FrameType | None = sys._getframe(2)
     while frame is not None:
         code = frame.f_code
@@ -47,12 +49,12 @@ def note_release(hold: Hold) -> None:
 
 
 def name_lock(lock: object, frame: FrameType) -> str:
-    """Returns the expression by which a frame is taking a lock. One line may take several."""
+    """Returns the source text that names `lock` on the frame's current line. One line may take several locks."""
     lock_line = _get_lock_line((frame.f_code, frame.f_lineno))
     names = () if lock_line is None else lock_line[0]
     for name, path in names:
         candidate = values.UNKNOWN if path is None else values.look_up(path, frame)
-        # A reentrant lock, and a condition, have the lock in a field.
+        # Unwrap reentrant locks and conditions, which keep the underlying lock in `_lock`.
         while candidate is not lock and candidate is not values.UNKNOWN:
             inner = values.read_field(candidate, "_lock")
             candidate = values.UNKNOWN if inner is candidate else inner

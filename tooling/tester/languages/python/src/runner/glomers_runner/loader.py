@@ -1,4 +1,6 @@
-"""Loads the user's modules in the form that `rewrite` gives them."""
+"""Loads instrumented versions of the user's modules. The simulator has them compiled by
+`rewrite/instrument.py`.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +17,8 @@ def load_code(path: str) -> CodeType:
     answer: bytes | tuple[CodeType, sources.MarshalledFacts] = marshal.loads(
         channel.ask("compile", path, is_recorded)
     )
+    # If instrumentation failed, the answer is the source. Compile it here, so that the program gets the usual
+    # error.
     if isinstance(answer, bytes):
         return compile(answer, path, "exec", dont_inherit=True)
     code, facts = answer

@@ -1,4 +1,4 @@
-"""The locks of `_thread` and the queue of `_queue`, which wait in the scheduler."""
+"""Reimplements the locks of `_thread` and the queue of `_queue`, so that they block in our scheduler."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def _get_seconds_until(deadline: float | None) -> float | None:
 class Lock:
     def __init__(self) -> None:
         self._is_locked = False
-        #: None unless one of the user's lines has acquired it. Any thread may release it.
+        #: Describes the current acquisition, if a line of user code made it. Any thread may release the lock.
         self._hold: holds.Hold | None = None
         self._waiters: list[Thread] = []
 
@@ -37,10 +37,13 @@ class Lock:
                 return False
             deadline = _to_deadline(None if timeout < 0 else timeout)
             me = scheduler.current
-            # The holder of a mutex only lets this thread continue its own work. Any other lock signals new work.
+            # A thread that acquires a mutex continues its previous work, so restore its `is_woken_by_timer`
+            # afterwards. Any other lock acts as a signal for new work, and the thread inherits the flag from
+            # its waker.
             is_mutex = self._hold is not None and self._hold.strand is not me.strand
             was_woken_by_timer = me.is_woken_by_timer
-            # As with a real lock, a running thread may take it before the one that was woken.
+            # Loop, because another thread may take the lock before the woken thread runs, as with a real
+            # lock.
             while self._is_locked:
                 if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline)):
                     return False

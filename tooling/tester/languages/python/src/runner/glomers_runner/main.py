@@ -1,8 +1,9 @@
-"""Runs an unchanged Python program in virtual time.
+"""Runs an unmodified Python program in virtual time.
 
-The runner replaces the lowest layer of the standard library: threads and locks, the raw streams, `select`, the clocks
-and chance. All above it, such as `threading`, `queue` and asyncio, is Python's own. One process, the fork server, does
-that once and forks the nodes. A node then runs only while the simulator waits for it: see `scheduler.py`.
+The runner replaces the lowest layer of the standard library: threads and locks, raw streams, `select`, clocks
+and randomness. The layers above, such as `threading`, `queue` and asyncio, are Python's own. One process, the
+fork server, installs the replacements once, and then forks the nodes. A node runs only while the simulator
+waits for it. See `scheduler.py`.
 """
 
 from __future__ import annotations
@@ -13,30 +14,30 @@ import sys
 
 from . import (
     affinity,
-    chance,
     channel,
     clocks,
     descriptors,
     fork_server,
     guards,
     hashes,
-    last_words,
     loader,
     observers,
     patches,
     preemption,
     program,
+    randomness,
     real_pipes,
     scheduler,
     selection,
     settings,
+    stack_dump,
     strands,
     streams,
     threads,
     waits,
 )
 
-#: Loaded before the fork, so that no node must. asyncio alone takes as long as some runs.
+#: Modules to preload in the fork server. Importing asyncio alone takes as long as some runs.
 COMMON_MODULES = ("asyncio", "concurrent.futures.thread", "dataclasses", "datetime", "typing", "uuid")
 
 
@@ -45,10 +46,10 @@ def main(modules_at_start: frozenset[str]) -> None:
     install()
     prepare_imports(modules_at_start)
     identity = fork_server.serve()
-    chance.seed(identity.seed, identity.pid)
+    randomness.seed(identity.seed, identity.pid)
     threads.renew_native_id()
     real_pipes.install()
-    last_words.install()
+    stack_dump.install()
     scheduler.begin_turn()
     guards.watch_events()
     channel.finish("exit", program.run())
@@ -61,7 +62,7 @@ def install() -> None:
     streams.install()
     selection.install()
     clocks.install()
-    chance.install()
+    randomness.install()
     affinity.install()
     hashes.install()
     guards.install()
@@ -78,7 +79,8 @@ def install() -> None:
 
 
 def prepare_imports(modules_at_start: frozenset[str]) -> None:
-    # Python was started with -S, because a .pth file may import `threading` before it is patched.
+    # Process the .pth files now. We started Python with -S to defer them, because one may import `threading`
+    # before we have patched it.
     site.main()
     folder = program.find_import_folder()
     shadowed = list_shadowed_modules(folder) - modules_at_start
@@ -92,7 +94,9 @@ def prepare_imports(modules_at_start: frozenset[str]) -> None:
 
 
 def list_shadowed_modules(folder: str) -> set[str]:
-    """Lists the standard modules for which a real start would import the user's file, such as a `uuid.py`."""
+    """Lists the standard modules that a user's file shadows, such as `uuid` if the folder contains a
+    `uuid.py`.
+    """
     standard = {name.removesuffix(".py") for name in os.listdir(os.path.dirname(os.__file__))}
     own = set()
     for name in os.listdir(folder):

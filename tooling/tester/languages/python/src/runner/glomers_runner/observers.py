@@ -1,4 +1,7 @@
-"""Connects `strands.py`, `handoffs.py` and `holds.py` to asyncio and `queue`."""
+"""Wraps methods of asyncio and `queue`, to report tasks, queue items and locks to our bookkeeping.
+
+`strands.py` tracks the tasks, `handoffs.py` the queue items, and `holds.py` the locks.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,8 @@ def _observe_tasks(base_events: ModuleType) -> None:
     real_init = base_events.events.Handle.__init__
     timer_class = base_events.events.TimerHandle
     future_class = base_events.futures.Future
-    # The ids of the timers' callbacks, and of the callbacks that those schedule. A handle accepts no new attribute.
+    # The ids of the handles that a timer caused, directly or through other callbacks. We use a set, because
+    # `Handle` has slots and accepts no new attribute.
     timer_work: set[int] = set()
 
     def init_handle(self: object, *args: Any, **kwargs: Any) -> None:
@@ -33,7 +37,7 @@ def _observe_tasks(base_events: ModuleType) -> None:
         if scheduler.current.is_woken_by_timer or type(self) is timer_class:
             timer_work.add(identify(self))
         else:
-            # An earlier handle may have had this id.
+            # Python may have reused the id of an earlier handle.
             timer_work.discard(identify(self))
 
     def create_task(self: object, *args: Any, **kwargs: Any) -> object:
@@ -86,7 +90,7 @@ def _observe_locks(locks: ModuleType) -> None:
     real_release = locks.Lock.release
 
     async def acquire(self: object) -> bool:
-        # The task that releases a lock only lets this one continue its own work.
+        # Restore the flag after the wait, because a task that acquires a lock continues its previous work.
         was_woken_by_timer = scheduler.current.is_woken_by_timer
         await real_acquire(self)
         scheduler.current.is_woken_by_timer = was_woken_by_timer

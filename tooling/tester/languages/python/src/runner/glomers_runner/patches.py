@@ -1,4 +1,4 @@
-"""Changes modules of the standard library, now or once they are imported."""
+"""Helpers that patch standard library modules, either immediately or when they are imported."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ def replace(target: object, **attributes: object) -> None:
 
 
 def replace_builtins(module: ModuleType, **functions: Callable[..., object]) -> None:
-    """Replaces those of these C functions that the module has on this system.
+    """Replaces C functions of a module. Skips any function that the module lacks on this system.
 
-    A class may store a C function without its becoming a method, as `logging.Formatter` does with `time.localtime`.
-    That holds for a Python function's `__call__` too, but not for the function.
+    A C function does not become a bound method when a class stores it, and `logging.Formatter` relies on that
+    for `time.localtime`. A Python function would be bound, so we install its `__call__` instead.
     """
     for name, function in functions.items():
         if hasattr(module, name):

@@ -1,6 +1,11 @@
-"""Pauses a thread where the simulator has planned it: after a number of the sites that `rewrite/sites.py` inserts.
+"""Preempts threads, to expose race conditions.
 
-A pause is an interleaving that the real interpreter could choose too, so a program that fails by it has a race.
+`rewrite/sites.py` inserts a hook at each *site*: a place where CPython may switch threads. For each turn, the
+simulator may plan a pause after a given number of sites. The real interpreter could choose the same
+interleaving, so a program that fails because of a pause has a race. Messages that other threads handle during
+the pause are reported as its *overtakers*.
+
+This file also advances virtual time in busy-wait loops. See `count_round`.
 """
 
 from __future__ import annotations
@@ -13,23 +18,26 @@ from types import BuiltinFunctionType, FunctionType, MethodDescriptorType, Metho
 from . import channel, holds, polling, scheduler, sources, values
 
 MAX_OVERTAKERS = 16
-#: The interpreter calls these without looking for a waiting thread, once it has specialized the call.
+#: Once the interpreter has specialized a call of these functions, it does not switch threads after the call.
 UNCHECKED_CALLEES = frozenset(("len", "isinstance", "append", "type", "super", "any", "all", "tuple"))
-#: Their functions do nothing that another thread could see after their last call of a C function.
+#: We treat a function of these packages like a C function. It has no effect that another thread could see
+#: after its last C call, so a switch on its return is equivalent to a switch after that call.
 TRANSPARENT_PACKAGES = frozenset(
     (__package__, "copy", "json", "logging", "queue", "random", "secrets", "uuid")
 )
 
-#: A loop that runs this many rounds without waiting is taken to spin. From then on, its rounds take time.
+#: After this many iterations without a wait, we assume that a loop is busy-waiting. Its further iterations
+#: take virtual time.
 FREE_ROUNDS = 100_000
 ROUNDS_PER_MS = 1_000
 
 _hooks = vars(builtins)
 _steps_left = -1
 _pause_ms = 0
-#: The overtakers of the thread that is paused now.
+#: The ids of the messages handled during the current pause. None if no thread is paused.
 _overtakers: list[int] | None = None
-#: The garbage collector may run the user's code in the middle of ours, and at other times in a recording.
+#: Sites do not count during a garbage collection. Destructors may interrupt the runner's own code, and they
+#: run at different moments in a recorded replay.
 _is_collecting = False
 
 
@@ -42,7 +50,9 @@ def _plan(_input: bytes, steps: int, pause_ms: int) -> None:
 
 
 def _is_due() -> bool:
-    """Counts a site."""
+    """Counts a site, and returns whether the planned pause is due. During a pause, notes the overtaker
+    instead.
+    """
     global _steps_left
     if _is_collecting:
         return False
@@ -57,7 +67,8 @@ def _is_due() -> bool:
 
 def pass_site(callee: values.Path | None = None) -> None:
     global _steps_left
-    # Most sites come before the planned step, and this is the runner's most frequent call.
+    # A fast path for the sites before the planned pause. This is the runner's most frequently called
+    # function.
     if _steps_left > 0 and not _is_collecting:
         _steps_left -= 1
         return
@@ -69,7 +80,7 @@ def pass_site(callee: values.Path | None = None) -> None:
 
 
 def _may_switch_after(callee: object) -> bool:
-    """The return from a Python function is no switch."""
+    """Whether CPython may switch threads after calling `callee`. It does not when a Python function returns."""
     if type(callee) is MethodType:
         callee = callee.__func__
     elif type(callee) is MethodWrapperType and callee.__name__ == "__call__":
@@ -85,7 +96,10 @@ def _may_switch_after(callee: object) -> bool:
 
 
 def pass_unlock(hold: holds.Hold) -> None:
-    """The end of a `with` calls a C function of the lock. It is a site even if the block returns."""
+    """Counts the site at the end of a `with lock:` block.
+
+    Releasing the lock calls a C function, so CPython may switch here even if the block exits with `return`.
+    """
     if not _hooks["__armed__"] or not _is_due():
         return
     code, line = hold.position
@@ -95,7 +109,8 @@ def pass_unlock(hold: holds.Hold) -> None:
 
 def _pause(path: str, line: int) -> None:
     global _overtakers
-    # An event loop may well be the only thread that runs handlers, and the pause would then be a mere delay.
+    # Do not pause a lone thread or an event loop. The loop may be the only thread that runs handlers, so the
+    # pause would just delay them.
     if len(scheduler.threads) == 1 or scheduler.current.busy_loop is not None:
         _hooks["__armed__"] = False
         return
@@ -111,14 +126,15 @@ def _pause(path: str, line: int) -> None:
 
 
 def count_round() -> None:
-    """Lets time pass in a loop such as `while not done: pass`."""
+    """Counts an iteration of a `while` loop. Advances virtual time in a loop such as `while not done: pass`."""
     me = scheduler.current
     me.rounds += 1
     if _is_collecting:
         return
     if me.rounds < FREE_ROUNDS:
         if me.has_spun:
-            # The thread has gone on after a spin, so spinning is its way to wait. Polls are far cheaper than rounds.
+            # This thread has busy-waited before, so assume that it does again. Treat each iteration as a
+            # poll, which advances time after far fewer iterations.
             _poll(me)
     elif me.rounds == FREE_ROUNDS:
         scheduler.current.strand.spins_since = scheduler.now

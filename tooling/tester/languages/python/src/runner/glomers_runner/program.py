@@ -26,7 +26,7 @@ def find_import_folder() -> str:
 
 
 def run() -> int:
-    """Returns the exit code, once the threads that are no daemons have ended too."""
+    """Runs the program, waits for its non-daemon threads, and returns its exit code."""
     code = _run_main()
     if "threading" in sys.modules:
         sys.modules["threading"]._shutdown()
@@ -42,7 +42,7 @@ def _run_main() -> int:
     replace(module, __builtins__=builtins)
     try:
         if settings.SCRIPT is None:
-            # In some versions it imports `threading`, which must come after our patches.
+            # Import `runpy` late. In some versions it imports `threading`, which we must patch first.
             import runpy
 
             vars(runpy)["_run_module_as_main"](settings.MODULE)
@@ -57,7 +57,7 @@ def _run_main() -> int:
         print(end.code, file=sys.stderr)
         return 1
     except BaseException as error:
-        # The first frame is ours.
+        # Drop our own frame from the traceback.
         traceback = error.__traceback__ and error.__traceback__.tb_next
         sys.excepthook(type(error), error.with_traceback(traceback), traceback)
         return 1

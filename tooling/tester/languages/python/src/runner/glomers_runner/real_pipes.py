@@ -1,4 +1,4 @@
-"""Puts real pipes behind the standard descriptors, for the code that bypasses `descriptors.py`."""
+"""Connects the standard descriptors to real pipes, for native code that bypasses `descriptors.py`."""
 
 from __future__ import annotations
 
@@ -12,8 +12,9 @@ _real_select = select.select
 
 
 def install() -> None:
-    """Call it in the node, because processes that share a pipe also share whether it blocks."""
-    # A read waits for ever, which the simulator notices. The end of a file would look like the end of the run.
+    """Call this after the fork, because processes that share a pipe also share its non-blocking flag."""
+    # Never write to the stdin pipe or close it. A native read then blocks forever, which the simulator
+    # detects. End-of-file would instead make the program exit as if the run were over.
     read_end, _ = os.pipe()
     real_dup2(read_end, STDIN_FD)
     os.close(read_end)
@@ -30,5 +31,5 @@ def install() -> None:
 def _capture(fd: int) -> int:
     read_end, write_end = os.pipe()
     real_dup2(write_end, fd)
-    # `write_end` stays open, so that the pipe does not end if the program closes `fd`.
+    # Keep `write_end` open, so that the pipe does not reach end-of-file if the program closes `fd`.
     return read_end

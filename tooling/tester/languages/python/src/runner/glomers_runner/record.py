@@ -1,4 +1,8 @@
-"""The hooks that `rewrite/records.py` inserts. `record/python-recorder.ts` reads their effects."""
+"""Records which statements a node executes, and with which values, for the code listing in a failure report.
+
+`rewrite/records.py` inserts calls of these hooks, and `record/python-recorder.ts` reads the effects that they
+emit. A hook's `description` is a JSON string that identifies its statement.
+"""
 
 from __future__ import annotations
 
@@ -10,15 +14,16 @@ from typing import Any, TypeVar
 
 from . import channel, scheduler, sources, state, values
 
-#: The expressions whose values a line shows, each with its text.
+#: The expressions whose values a line shows. Each is a pair of source text and path.
 Shown = tuple[tuple[str, values.Path], ...]
 Result = TypeVar("Result")
 
-#: Printing a collection in each pass of a long loop would take most of a recording's time.
+#: After a statement has run this many times in a turn, record only its integers and strings. Formatting a
+#: collection in every iteration of a long loop would dominate the recording time.
 MAX_DETAILED_VISITS = 30
 MAX_REPLY_KEYS = 16
 
-#: A statement is described once, and then named by its index.
+#: Maps each statement's description to an index. We send the description once, and the index from then on.
 _indexes: dict[str, int] = {}
 _visits_in_turn: dict[int, int] = {}
 
@@ -70,6 +75,9 @@ def record_line(
     replaced: Shown = (),
     accesses: tuple[state.Access, ...] = (),
 ) -> None:
+    """Runs before a statement. `is_entry` marks a function's first statement, and `replaced` what it
+    overwrites.
+    """
     frame = sys._getframe(1)
     if is_entry:
         caller = sources.identify_call(frame.f_back)
@@ -86,6 +94,7 @@ def record_line(
 def record_store(
     description: str, replaced: Shown, accesses: tuple[state.Access, ...], value: Result
 ) -> Result:
+    """Runs between the evaluation of `value` and its assignment. Returns `value` unchanged."""
     index = _get_index(description)
     _emit_values("before", index, replaced, sys._getframe(1))
     _emit_accesses(index, accesses, sys._getframe(1))
@@ -93,17 +102,20 @@ def record_store(
 
 
 def record_values(description: str, shown: Shown) -> None:
+    """Runs after an assignment, and records the new values."""
     _emit_values("value", _get_index(description), shown, sys._getframe(1))
 
 
 def record_false(description: str) -> None:
+    """Runs when the condition of an `if` is false."""
     channel.emit("false", scheduler.current.strand.number, _get_index(description))
 
 
 def record_result(description: str, name: str, result: Result) -> Result:
+    """Wraps the operand of a `return`. Returns `result` unchanged."""
     index = _get_index(description)
     _emit_value("value", index, name, result)
-    # This may be a reply that the caller sends. The simulator compares the keys.
+    # The caller may send this result as a reply. Report its keys, so that the simulator can match the two.
     fields: Any = result if type(result) is dict else values.list_data_fields(result)
     keys = list(itertools.islice(fields, MAX_REPLY_KEYS))
     if keys or type(result) is dict:
@@ -116,16 +128,21 @@ def record_exception(description: str, name: str) -> None:
     _emit_value("value", _emit_line(description, sys._getframe(1)), name, sys.exc_info()[1])
 
 
-def _takes_messages(thread: scheduler.Thread) -> bool:
-    """Whether the thread is inside a callback of an event loop, or is a reader that has not gone back to reading."""
+def _is_busy_receiver(thread: scheduler.Thread) -> bool:
+    """Whether the thread receives the node's messages, but is busy.
+
+    It is either inside an event loop's callback, or it reads stdin and is still handling its last message.
+    """
     strand = thread.strand
     is_reader = strand.decoded_count > 1 and strand.source is None
     return thread.busy_loop is not None or (is_reader and strand.message is not None)
 
 
 def _report_stalls() -> None:
-    """All threads wait when a turn ends. One that takes the node's messages keeps them waiting, too."""
-    for thread in filter(_takes_messages, scheduler.threads.values()):
+    """At the end of a turn, reports where each busy receiver is blocked. New messages must wait for such a
+    thread.
+    """
+    for thread in filter(_is_busy_receiver, scheduler.threads.values()):
         frame = sys._current_frames().get(thread.real_ident)
         while frame is not None:
             file = frame.f_code.co_filename

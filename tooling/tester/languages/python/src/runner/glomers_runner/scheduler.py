@@ -1,7 +1,9 @@
-"""Real threads, of which only one runs: the one that holds the baton.
+"""A cooperative scheduler for the node's threads.
 
-A thread that must wait passes the baton to a ready one, which the seed chooses. If none is ready, it ends the node's
-turn, and blocks until the simulator begins the next.
+The threads are real, but only one runs at a time. Each has a lock, its *baton*, on which it blocks while
+suspended. When a thread must wait, it picks a ready thread with the seeded random generator, and releases
+that thread's baton. If no thread is ready, it ends the node's *turn*: it replies to the simulator, and blocks
+until the simulator starts the next turn.
 """
 
 from __future__ import annotations
@@ -22,16 +24,20 @@ start_real_thread = _thread.start_new_thread
 get_real_ident = _thread.get_ident
 
 MAIN_IDENT = 1
-#: No run lasts this long, and the simulator's numbers could not hold a much later deadline.
-FOR_EVER_SECONDS = 1e6
-#: About what a line of Python takes. With less, two results of `time.time()` would be the same float.
-READING_NS = 1_000
-#: A node that has read its clock this far ahead lets the simulator catch up, as in `while time.time() < deadline`.
+#: We treat longer timeouts as infinite. No run lasts this long, and a much later deadline would not fit in
+#: the simulator's numbers.
+FOREVER_SECONDS = 1e6
+#: Each clock read advances the clock by this much, roughly the time of one line of Python. With a smaller
+#: step, two results of `time.time()` could round to the same float.
+CLOCK_READ_NS = 1_000
+#: Once clock reads have put the node this far ahead of the simulator, it waits for the simulator to catch up.
+#: This happens in loops such as `while time.time() < deadline`.
 MAX_LEAD_NS = 1_000_000
 
 
 class Thread:
-    #: The strand that it is running: its own, or a task. `strands.py` sets it before the thread runs.
+    #: The strand that is running on this thread: the thread's own, or an asyncio task. `strands.py` sets it
+    #: before the thread runs.
     strand: Strand
 
     def __init__(self, ident: int) -> None:
@@ -40,20 +46,21 @@ class Thread:
         self.real_ident = 0
         self.baton = allocate_real_lock()
         self.baton.acquire()
-        #: Names the current wait. It is 0 while the thread is running or ready.
+        #: Identifies the current wait. It is 0 while the thread is running or ready.
         self.wait_id = 0
         #: These three describe the latest wait.
         self.waits_since = 0
         self.has_deadline = False
         self.has_timed_out = False
-        #: Whether a timer started its current work, directly or through the threads and callbacks that woke it.
-        #: A message can arrive in the turn in which a timer fires, and is not the cause of that work.
+        #: Whether a timer caused the thread's current work, directly or through other threads and callbacks.
+        #: If so, a message that happens to arrive in the same turn is not the cause.
         self.is_woken_by_timer = False
-        #: The calls that could have waited and did not, and the rounds of `while` loops, since the thread last waited.
+        #: The number of non-blocking polls, and of `while` iterations, since the thread last waited.
         self.polls = 0
         self.rounds = 0
+        #: Whether the thread has ever busy-waited. See `preemption.count_round`.
         self.has_spun = False
-        #: The event loop whose callback it is running.
+        #: The event loop whose callback is running on this thread, if any.
         self.busy_loop: object = None
         self.on_end: list[Callable[[], None]] = []
 
@@ -69,13 +76,14 @@ now = 0
 #: The wall clock shows `now + wall_offset`.
 wall_offset = 0
 is_in_turn = False
-chance = random.Random(0)
+rng = random.Random(0)
 
-#: Called as a turn begins, with the new bytes of stdin, and the planned pause: its steps, or -1, and its milliseconds.
+#: Called when a turn begins. The arguments are the new bytes of stdin, the number of sites until the planned
+#: pause (-1 for none), and the pause's length in milliseconds.
 on_turn: list[Callable[[bytes, int, int], None]] = []
 #: Called as a turn ends. It may emit effects.
 on_turn_end: list[Callable[[], None]] = []
-#: Called with each new thread, by the one that starts it.
+#: Called with each new thread, on the thread that starts it.
 on_spawn: list[Callable[[Thread], None]] = []
 #: Called at the end of the run, while all threads wait. It may emit effects, but must not wait.
 on_inspect: list[Callable[[], None]] = []
@@ -91,13 +99,13 @@ _turn_began_at = 0
 
 def read_clock() -> int:
     global now
-    # A destructor may read the clock while its thread is about to wait.
+    # Check `wait_id`, because a destructor may read the clock while its thread is already entering a wait.
     if now - _turn_began_at > MAX_LEAD_NS and is_in_turn and not current.wait_id:
-        # This is no wait of the program's, so a loop that watches the clock still spins.
+        # The program did not ask for this wait, so preserve the iteration count that detects busy-waiting.
         rounds = current.rounds
         wait(0)
         current.rounds = rounds
-    now += READING_NS
+    now += CLOCK_READ_NS
     return now
 
 
@@ -107,7 +115,7 @@ def wait(seconds: float | None = None) -> bool:
     me = current
     _wait_count += 1
     me.has_deadline = False
-    if seconds is not None and seconds < FOR_EVER_SECONDS:
+    if seconds is not None and seconds < FOREVER_SECONDS:
         me.has_deadline = True
         heapq.heappush(_timers, (now + int(seconds * 1e9) + 1, _wait_count, me))
     me.wait_id = _wait_count
@@ -128,7 +136,7 @@ def let_others_run(duration_ns: int) -> None:
     """
     global now
     me = current
-    # A destructor may call this while its thread is about to wait.
+    # Do nothing if a destructor calls this between turns, or while its thread is already entering a wait.
     if not is_in_turn or me.wait_id:
         return
     end = now + duration_ns
@@ -143,7 +151,7 @@ def let_others_run(duration_ns: int) -> None:
 
 
 def wait_in(waiters: list[Thread], seconds: float | None = None) -> bool:
-    """Like `wait`, in a queue for `wake_one` and `wake_all`."""
+    """Like `wait`, but also joins `waiters`, so that `wake_one` or `wake_all` can wake the thread."""
     me = current
     waiters.append(me)
     if wait(seconds):
@@ -186,7 +194,7 @@ def spawn(function: Callable[[], None]) -> Thread:
         try:
             function()
         finally:
-            # Destructors run now, while it is still this thread's turn.
+            # Drop the function now, so that its destructors run while this thread still holds the baton.
             del function
             for callback in thread.on_end:
                 callback()
@@ -202,6 +210,7 @@ def spawn(function: Callable[[], None]) -> Thread:
 
 
 def _pass_baton() -> Thread:
+    """Resumes a ready thread and returns it. It may be the caller. Ends turns until some thread is ready."""
     global current
     me = current
     if not _ready and _yielded:
@@ -209,7 +218,7 @@ def _pass_baton() -> Thread:
     while not _ready:
         _end_turn()
         begin_turn()
-    chosen = current = _ready.pop(chance.randrange(len(_ready)) if len(_ready) > 1 else 0)
+    chosen = current = _ready.pop(rng.randrange(len(_ready)) if len(_ready) > 1 else 0)
     if chosen is not me:
         chosen.baton.release()
     return chosen

@@ -1,4 +1,6 @@
-"""`select` and `selectors`, on the simulated descriptors. asyncio's event loop builds on them, unchanged."""
+"""Implements `select` and `selectors` for the simulated descriptors. asyncio's event loop uses them
+unmodified.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +27,7 @@ def _await_input(read_fds: Collection[int], write_fds: Collection[int], timeout:
         if fd in readers:
             if readers[fd].data:
                 readable.append(fd)
-        # asyncio reads from a pipe that it writes, to learn when that is closed.
+        # Allow stdout and stderr, because asyncio watches a write pipe for input to detect when it closes.
         elif fd not in (STDOUT_FD, STDERR_FD):
             give_up("waits for a socket or a pipe")
     if write_fds and not writers.keys() >= set(write_fds):
@@ -67,10 +69,13 @@ def _select(
     return [file for file, fd in zip(files, read_fds) if fd in readable], writable, []
 
 
-# It keeps the module of the original, by which `preemption.py` decides whether a thread may be paused after a call.
+# `wraps` preserves the original's `__module__`, which `preemption.py` checks before it pauses a thread after
+# a call.
 @functools.wraps(selectors.SelectSelector.select)
 def _select_keys(self: Any, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
-    """An event loop calls this several times for each message, and mostly finds nothing."""
+    """Replaces `SelectSelector.select`. Optimized for an empty result, which event loops get several times
+    per message.
+    """
     writable = list(self._writers)
     readable = _await_input(self._readers, writable, timeout)
     if not readable and not writable:

@@ -1,8 +1,12 @@
-"""Finds the user's line behind a message, from the stack, as `javascript/src/run/source-locator.ts` does.
+"""Finds the user's line that sent a message, by inspecting the stack. Compare
+`javascript/src/run/source-locator.ts`.
 
-The innermost frame is seldom the one to show: nearly every program writes through its own `send` and `reply`, or
-through a library. A helper may have any name. It gives itself away by serving several types of message, beginning with
-`init_ok`. A reply that a handler returns is written when the handler's frame is gone, so only a recording has its line.
+The innermost frame is seldom the right one, because nearly every program writes through a library or its own
+`send` and `reply` helpers. A helper may have any name, so we recognise it by behaviour: its lines are on the
+stack for several message types, starting with `init_ok`. We call such lines *shared*.
+
+If a handler returns its reply, the handler's frame is gone by the time of the write. Only a recording can
+find that line.
 """
 
 from __future__ import annotations
@@ -21,34 +25,36 @@ FORWARDER_NAME = re.compile(
     re.IGNORECASE,
 )
 
-#: The one type of message that each line has served, or None if there were several.
+#: Maps each line to the only message type for which it was on the stack, or to None if the line is shared.
 _served_types: dict[tuple[str, int], str | None] = {}
 
 
 def find_sender(data: bytes, frame: FrameType | None) -> tuple[str, int] | tuple[()]:
     """Returns the file and the line that are writing `data` to stdout, or nothing if that would be a guess."""
     match = MESSAGE_TYPE.search(data)
-    # Of several messages in one write, the stack explains at most the last.
+    # Give up if one write contains several messages, because the stack explains at most the last.
     if match is None or data.find(b"\n", 0, -1) >= 0:
         return ()
     message_type = match[1].decode(errors="replace")
     strand = scheduler.current.strand
     stack = sources.list_own_positions(frame)
     own_depth = len(stack)
-    index = _choose(stack, message_type)
-    # A pool's submitter passes on every type of message, so note each one, even if the worker has the sending line.
+    index = _find_sending_frame(stack, message_type)
+    # Always update the producer's stack too, even if the sending line is in the worker. That way, we learn
+    # that the line which submits work to a pool is shared.
     _note_served(strand.source_stack, message_type)
     sender = strand
-    if index is None and strand.client is not None and (message_type == "init_ok" or _may_only_write(stack)):
-        sender = strand.client
+    if index is None and strand.producer is not None and (message_type == "init_ok" or _may_only_write(stack)):
+        sender = strand.producer
         stack += strand.source_stack
-        index = _choose(stack, message_type)
+        index = _find_sending_frame(stack, message_type)
     elif index is None and not message_type.endswith("_ok") and _only_forwards(stack):
         # The helper runs as its own task, as in `gather(*(send(peer) for peer in peers))`.
         stack += strand.creation_stack
-        index = _choose(stack, message_type)
+        index = _find_sending_frame(stack, message_type)
     if settings.IS_RECORDING:
-        # Where no line is sure enough for the trace, the listing shows the first one that is in no forwarder.
+        # If no line is certain enough for the trace, the listing falls back to the innermost frame that is
+        # not a forwarder.
         depths = [
             depth for depth, (code, _) in enumerate(stack) if not FORWARDER_NAME.fullmatch(code.co_name)
         ]
@@ -67,7 +73,9 @@ def _only_forwards(stack: list[Position]) -> bool:
 
 
 def _may_only_write(stack: list[Position]) -> bool:
-    """Whether a worker may have only written what it was given, as a thread that empties an outbox does."""
+    """Whether a worker may just be writing a message that another strand built, as a thread that drains an
+    outbox does.
+    """
     return scheduler.current.strand.decoded_count == 0 and all(
         sources.is_library(code.co_filename) or _served_types[code.co_filename, line] is None
         for code, line in stack
@@ -80,7 +88,12 @@ def _note_served(stack: list[Position], message_type: str) -> None:
             _served_types[code.co_filename, line] = None
 
 
-def _choose(stack: list[Position], message_type: str) -> int | None:
+def _find_sending_frame(stack: list[Position], message_type: str) -> int | None:
+    """Returns the index of the frame that sent the message, or None if we cannot tell.
+
+    Prefers the innermost function that contains the message type as a literal. Otherwise chooses the
+    innermost unshared line outside the forwarders.
+    """
     _note_served(stack, message_type)
     caller = frame_with_type_literal = None
     is_below_handler = False
@@ -91,27 +104,32 @@ def _choose(stack: list[Position], message_type: str) -> int | None:
         is_shared = _served_types[path, line] is None
         if frame_with_type_literal is None and _has_type_literal(stack[index], message_type):
             frame_with_type_literal = index
-        # Beneath a handler, a shared line is the dispatcher.
+        # A shared line that is further out than a handler belongs to the dispatcher, so stop looking for a
+        # caller.
         is_below_handler = is_below_handler or (is_shared and caller is not None)
         if is_below_handler:
             continue
-        # The handler of `send` or `write` only has the name of a forwarder.
+        # A function named `send` or `write` is not a forwarder if it is the handler for that request type.
         if FORWARDER_NAME.fullmatch(code.co_name) and f"{code.co_name}_ok" != message_type:
             caller = None
         elif caller is None and not is_shared:
             caller = index
     if frame_with_type_literal is not None:
         return frame_with_type_literal
-    # Nothing is known to be shared yet when `init` is answered.
+    # When the node answers `init`, we have not yet seen which lines are shared.
     if caller is None or message_type == "init_ok":
         return None
     return None if message_type.endswith("_ok") and _is_only_library(stack) else caller
 
 
 def _has_type_literal(position: Position, message_type: str) -> bool:
-    """A helper, whatever its name, gets the type from its caller. Only `reply_error` has its own."""
+    """Whether the frame's function contains the message type as a string literal.
+
+    A helper gets the type from its caller, so a literal marks the real sender. The exception is "error",
+    which helpers such as `reply_error` contain.
+    """
     code = position[0]
-    strings = sources.files[code.co_filename].spelled_strings.get((code.co_firstlineno, code.co_name), ())
+    strings = sources.files[code.co_filename].string_literals.get((code.co_firstlineno, code.co_name), ())
     return message_type in strings and message_type != "error"
 
 

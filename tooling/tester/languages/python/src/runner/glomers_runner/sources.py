@@ -1,4 +1,4 @@
-"""Knows the user's files, and finds their frames on a stack."""
+"""Tracks the user's source files, and finds their frames on a stack."""
 
 from __future__ import annotations
 
@@ -17,17 +17,18 @@ LIBRARY_SUFFIX = os.sep + "maelstrom.py"
 
 #: A function's `co_firstlineno` and `co_name`.
 FunctionKey = tuple[int, str]
-#: The text and the path of each lock that a line takes, whether it is a `with`, and the line that runs after the release.
+#: Describes a line that acquires locks. The items are the source text and path of each lock, whether the line
+#: is a `with`, and the line that runs after the release.
 LockLine = tuple[tuple[tuple[str, Optional[Path]], ...], bool, int]
 MarshalledFacts = tuple[dict[FunctionKey, frozenset[str]], dict[int, LockLine], bool]
-#: Where a frame stands: its code and its line.
+#: A frame's code object and current line.
 Position = tuple[CodeType, int]
 
 
 class FileFacts(NamedTuple):
-    """`rewrite/facts.py` finds these."""
+    """Static facts about a user file, from `rewrite/facts.py`."""
 
-    spelled_strings: dict[FunctionKey, frozenset[str]]
+    string_literals: dict[FunctionKey, frozenset[str]]
     lock_lines: dict[int, LockLine]
     may_hand_over_locks: bool
 
@@ -37,6 +38,7 @@ files: dict[str, FileFacts] = {}
 
 
 def is_own(path: str) -> bool:
+    """Whether the file is the user's own code."""
     return path.startswith(ROOT) and "site-packages" not in path and not path.startswith(RUNNER_FOLDER)
 
 

@@ -1,6 +1,6 @@
-"""Identifies the state that an access reaches, by object and key.
+"""Resolves an access such as `self.logs[key]` to the objects and entries that it reaches at run time.
 
-See `Access` in `host/src/record/drafts.ts`.
+`rewrite/accesses.py` finds the accesses. `Access` in `host/src/record/drafts.ts` describes the result.
 """
 
 from __future__ import annotations
@@ -12,16 +12,18 @@ from typing import Union
 from . import values
 from .values import UNKNOWN, identify
 
-#: An attribute's name, the path of a key, or None for an unknown key.
+#: One step of an access: an attribute's name, the path of a key expression, or None for an unknown key.
 Step = Union[str, values.Path, None]
-#: The kind of access, the variable at which it starts, whether that is local, and the steps from there.
+#: The kind of access, its root variable, whether that variable is local, and the steps from the root.
 Access = tuple[str, str, bool, tuple[Step, ...]]
 
 COLLECTIONS = (dict, list, set, collections.deque)
 
 
 def resolve(access: Access, frame: FrameType) -> tuple[str, list[str]]:
-    """Returns the kind and the path. The path is empty if it leads to no data."""
+    """Returns the kind of access and its path. The path is empty if the access reaches no data, but only
+    code.
+    """
     kind, name, is_local, steps = access
     value = values.read_variable(name, frame)
     path: list[str] = []
@@ -38,7 +40,7 @@ def resolve(access: Access, frame: FrameType) -> tuple[str, list[str]]:
             path.append(f"{owner}.{step}")
             value = values.read_field(value, step)
             continue
-        # An instance's methods record their own accesses.
+        # Stop at a user-defined container, because its methods record their own accesses.
         if not issubclass(type(value), COLLECTIONS):
             return "refer", path[:-1]
         key = UNKNOWN if step is None else values.look_up(step, frame)

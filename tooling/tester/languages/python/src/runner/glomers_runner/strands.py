@@ -1,7 +1,8 @@
-"""Knows for which message the node is working. A *strand* is a thread or a task of asyncio.
+"""Tracks which message each *strand* is handling. A strand is a thread or an asyncio task.
 
-A strand works for the message that it has decoded, or that came with its latest item from a queue (`handoffs.py`).
-Until then, it works for that of the strand that started it. Nothing here changes what the program does.
+A new strand inherits the message of the strand that started it. It switches to another message when it
+decodes one, or when it takes an item from a queue (see `handoffs.py`). This is only bookkeeping for reports,
+and never changes what the program does.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from . import channel, scheduler, settings, sources
 from .patches import replace
 from .sources import Position
 
-#: The simulator begins each message like this.
+#: Matches the start of a message from the simulator, and captures its id.
 MESSAGE_START = re.compile(r'\{"id":(\d+),"src":')
 
 #: A message's id, and whether it is a reply.
@@ -29,19 +30,22 @@ _numbers = itertools.chain([0], itertools.count(2))
 
 
 class Strand:
-    #: The queue from which it has taken its message, and the stack that had put the item there.
+    #: The queue from which this strand took its latest item, and the producer's stack when it added that
+    #: item.
     source: object = None
     source_stack: list[Position] = []
-    #: The strand that had put it there.
-    client: Strand | None = None
+    #: The strand that produced that item.
+    producer: Strand | None = None
     #: For a task, the stack that created it.
     creation_stack: list[Position] = []
+    #: The number of messages that this strand has decoded.
     decoded_count = 0
-    #: Its latest message's sending line, and the function that this line called.
+    #: The line that sent this strand's latest message, and the position within the helper that the line
+    #: called.
     latest_send: tuple[Position, Position] | None = None
-    #: When a task last ran. The scheduler knows that of a thread.
+    #: When a task last ran. For a thread, see `Thread.waits_since`.
     ran_at = 0
-    #: When a thread began to spin in a loop.
+    #: When a thread began to busy-wait.
     spins_since = 0
 
     def __init__(self, unit: str, message: OptionalMessage) -> None:
@@ -58,8 +62,8 @@ class Strand:
 #: Whether input has arrived since a message was last decoded.
 has_undecoded_input = False
 
-#: The cause of what a strand without a message does in this turn, unless a timer woke it.
-#: It is None if there are several, or none.
+#: The message that this turn delivered. Work by a strand without a message is attributed to it, unless a
+#: timer woke the strand. None if the turn has several messages, or none.
 _turn_message: OptionalMessage = None
 _decoded_in_turn: set[int] = set()
 _uses_json = False
@@ -78,12 +82,16 @@ def create_child(unit: str) -> Strand:
 
 
 def note_reading() -> None:
-    """A thread that waits for input has finished its message."""
+    """Called when a thread waits for input, which means that it has finished handling its message."""
     scheduler.current.strand.message = None
 
 
 def to_turn(at: int) -> int:
-    """Returns the index of the turn that had this time. The simulator's clock stands still during a turn, unlike ours."""
+    """Returns the index of the turn that contains the time `at`.
+
+    We report turns and not times, because our clock advances during a turn, while the simulator's stands
+    still.
+    """
     return max(0, bisect.bisect_right(_turn_starts, at) - 1)
 
 
@@ -104,7 +112,8 @@ def _begin_turn(data: bytes, _steps: int, _pause_ms: int) -> None:
         return
     _decoded_in_turn.clear()
     has_undecoded_input = True
-    # We do not see another decoder at work, such as pydantic's. But a message that comes alone is the cause of its turn.
+    # We cannot observe other decoders, such as pydantic's. If the program uses one, attribute the turn to its
+    # message, provided that only one arrived.
     if not _uses_json and data.count(b"\n") == 1:
         _set_turn_message(_parse_message(data.decode("latin1"), 0))
 

@@ -1,4 +1,6 @@
-"""`sys.stdin`, `sys.stdout` and `sys.stderr`. Their buffers are Python's own, so a forgotten flush stays a bug."""
+"""Replaces `sys.stdin`, `sys.stdout` and `sys.stderr`. We keep Python's buffering, so a missing flush still
+fails.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +15,7 @@ from . import channel, descriptors, scheduler, settings, sources
 from .descriptors import STDERR_FD, STDIN_FD, STDOUT_FD
 from .patches import replace, replace_builtins
 
-#: Python's choice for a pipe on Linux.
+#: The buffer size that Python chooses for a pipe on Linux.
 BUFFER_BYTES = io.DEFAULT_BUFFER_SIZE if sys.version_info >= (3, 14) else 4096
 #: How long a write to a pipe may take. The interpreter runs other threads meanwhile.
 WRITE_NS = 100_000
@@ -23,13 +25,13 @@ FDS_BY_PATH = {
     for fd, name in NAMES.items()
     for path in (f"/dev/{name}", f"/dev/fd/{fd}", f"/proc/self/fd/{fd}")
 }
-#: How a message begins. `json.dump` writes the opening brace by itself.
+#: Matches the start of a JSON message. `json.dump` writes the opening brace separately.
 MESSAGE_START = re.compile(r'\s*\{\s*("|$)')
 #: This much of a line is enough to recognise it in a fault.
 MAX_REPORTED_CHARS = 80
 
 _real_open: Callable[..., Any] = io.open
-#: The thread that is within a read of stdin.
+#: The thread that is currently reading stdin.
 _reader: scheduler.Thread | None = None
 _waiting_readers: list[scheduler.Thread] = []
 
@@ -77,9 +79,9 @@ class UnbufferedStdout(Raw):
 
 
 class RecordedStdout(io.TextIOWrapper):
-    """Tells the recorder which statement began a line that is no message.
+    """Tells the recorder which statement started a line of output that is not a message.
 
-    The simulator sees that line only after a flush, when another statement is running.
+    The simulator sees the line only after a flush, when another statement may be running.
     """
 
     _is_within_line = False
@@ -96,12 +98,16 @@ class RecordedStdout(io.TextIOWrapper):
 
 
 def _serialize_reads(base: type) -> Any:
-    """A buffer holds a real lock while it waits. A second reader must wait in the scheduler instead."""
+    """Returns a subclass that lets one thread read at a time.
+
+    Python's buffer holds a real lock during a read. A second reader must wait in our scheduler, or it would
+    block the whole node.
+    """
 
     def guard(method: Callable[..., object]) -> Callable[..., object]:
         def read(self: object, *args: object) -> object:
             global _reader
-            # The layers of a stream call each other.
+            # Allow reentry, because the text layer of a stream calls the binary layer.
             if _reader is scheduler.current:
                 return method(self, *args)
             while _reader is not None:
@@ -135,7 +141,9 @@ def _open_stream(
     closefd: bool = True,
     opener: object = None,
 ) -> Any:
-    """Has the parameters of `open`, but allows unbuffered text, as `python -u` makes it."""
+    """Opens a standard stream. Takes the parameters of `open`, but also allows unbuffered text, as with
+    `python -u`.
+    """
     stream: Any = UnbufferedStdout(fd) if fd == STDOUT_FD and buffering == 0 else Raw(fd)
     if buffering != 0:
         buffer = BinaryReader if fd == STDIN_FD else io.BufferedWriter

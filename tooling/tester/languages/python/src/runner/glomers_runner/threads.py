@@ -15,10 +15,11 @@ from .patches import after_import, replace, replace_builtins
 
 __all__ = ["Lock", "RLock", "SimpleQueue", "ThreadHandle", "install"]
 
-#: A thread that has passed the baton keeps the interpreter's lock until it blocks or ends, so that nothing runs beside
-#: its last destructors. Only the handler of a signal has to wait for this interval.
+#: A long switch interval, so that a thread which has passed the baton keeps the GIL until it blocks or exits.
+#: No other thread can then run concurrently with its last destructors. Only signal handlers are delayed by
+#: the interval.
 SWITCH_INTERVAL_SECONDS = 1.0
-#: All ids of processes are below this.
+#: An upper bound on process ids.
 PID_LIMIT = 2**22
 
 
@@ -41,12 +42,12 @@ def get_ident() -> int:
 
 
 def get_native_id() -> int:
-    """As on Linux, it is unique on the machine, and that of the main thread is the id of the process."""
+    """Returns an id that is unique on the machine. As on Linux, the main thread's id is the process id."""
     return os.getpid() + (scheduler.current.ident - scheduler.MAIN_IDENT) * PID_LIMIT
 
 
 def renew_native_id() -> None:
-    """Call it in the node, because `threading` has noted the id of the main thread in the fork server."""
+    """Updates the main thread's native id after the fork, because `threading` cached the fork server's."""
     if "threading" in sys.modules:
         sys.modules["threading"].main_thread()._set_native_id()
 
@@ -84,7 +85,7 @@ class ThreadHandle:
         scheduler.wake_all(self._waiters)
 
 
-#: An ordered set.
+#: The non-daemon threads that are still running. The dictionary serves as an ordered set.
 _awaited_at_exit: dict[ThreadHandle, None] = {}
 
 
@@ -105,11 +106,14 @@ def join_all() -> None:
 
 
 def _avoid_wakeup_preemption() -> None:
-    """Linux runs a woken thread at once. One that gets the baton would only block again, on the interpreter's lock.
+    """Switches to `SCHED_BATCH`, to avoid needless context switches. Nodes and their threads inherit the
+    policy.
 
-    Under `SCHED_BATCH`, which nodes and their threads inherit, it waits until its waker has blocked. See sched(7).
+    By default, Linux runs a woken thread at once, but a thread that gets the baton would only block again on
+    the GIL. Under `SCHED_BATCH`, it waits until its waker has blocked. See sched(7).
     """
-    # This only saves time, and a sandbox may forbid it, or a build of Python may lack it.
+    # Ignore errors, because this is only an optimization. A sandbox may forbid the call, or Python may lack
+    # it.
     with contextlib.suppress(OSError, AttributeError):
         if sys.platform == "linux":
             os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))
@@ -134,7 +138,8 @@ def install() -> None:
         _get_main_thread_ident=lambda: scheduler.MAIN_IDENT,
         _shutdown=join_all,
     )
-    # The runner has already imported it, and `cached_property` runs the user's code under its lock.
+    # `functools` was imported before our patches, so replace its `RLock` too. `cached_property` runs user
+    # code under that lock.
     after_import("functools", lambda functools: replace(functools, RLock=RLock))
     queue = sys.modules["_queue"] = ModuleType("_queue")
     replace(queue, Empty=Empty, SimpleQueue=SimpleQueue)

@@ -1,4 +1,7 @@
-"""Tells the simulator of what virtual time lacks. An action continues a sentence that begins with the node's name."""
+"""Reports operations that virtual time does not support.
+
+An `action` is a verb phrase such as "opens a socket". The simulator puts the node's name before it.
+"""
 
 from __future__ import annotations
 
@@ -12,17 +15,19 @@ from .sources import is_own
 
 
 def give_up(action: str) -> NoReturn:
-    """Ends the run before the action has any effect. An exception would not do, as the program may catch it."""
+    """Ends the run before the action takes effect. We do not raise an exception, because the program could
+    catch it.
+    """
     channel.finish("unsupported", action, *_find_place())
 
 
 def refuse(action: str) -> Callable[..., NoReturn]:
-    """Returns a stand-in for a function."""
+    """Returns a replacement function that calls `give_up`."""
     return lambda *_args, **_kwargs: give_up(action)
 
 
 def report_divergence(action: str) -> None:
-    """Lets the run go on. If it fails, the node is not judged."""
+    """Reports that virtual time may behave unlike real time. The run continues, but a failure will not count."""
     channel.emit("divergence", action, *_find_place())
 
 

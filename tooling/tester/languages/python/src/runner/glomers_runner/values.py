@@ -11,20 +11,21 @@ from json.encoder import encode_basestring
 from types import FrameType, GetSetDescriptorType, MemberDescriptorType, ModuleType, SimpleNamespace
 from typing import Any, Callable, TypeVar
 
-#: `("name", NAME)`, `("constant", VALUE)`, `("field", PATH, NAME)` or `("item", PATH, PATH)`.
+#: Describes an expression that we can evaluate safely. It is one of `("name", NAME)`, `("constant", VALUE)`,
+#: `("field", PATH, NAME)` and `("item", PATH, PATH)`.
 Path = tuple[Any, ...]
 Element = TypeVar("Element")
 
-#: Stands for a value that does not exist, or that only the program's code knows.
+#: The result if a value does not exist, or if reading it would run the program's code.
 UNKNOWN = object()
 
-#: Like `id`, it tells all living objects apart, but it raises no audit event.
+#: Like `id`, returns a number that is unique among live objects. Unlike `id`, it raises no audit event.
 identify: Callable[[object], int] = object.__hash__
 
 MAX_DEPTH = 3
 MAX_TEXT_LENGTH = 100
 MAX_INTEGER_BITS = 320
-#: No further element is begun once a collection has this many characters.
+#: Once a collection's text is this long, we omit its remaining elements.
 MAX_COLLECTION_LENGTH = 60
 BRACKETS: dict[Any, str] = {list: "[]", collections.deque: "[]", tuple: "()", set: "{}", frozenset: "{}"}
 OPAQUE_PACKAGES = frozenset(
@@ -32,7 +33,8 @@ OPAQUE_PACKAGES = frozenset(
     "selectors socket functools itertools random weakref contextlib typing".split()
 )
 
-#: Before 3.13, `f_locals` refills the very dictionary that `locals()` returns.
+#: Before 3.13, reading `f_locals` overwrites the dictionary that `locals()` returns. So we must not read it
+#: in a function that uses one of `SNAPSHOT_USERS`.
 SHARES_SNAPSHOT = sys.version_info < (3, 13)
 SNAPSHOT_USERS = frozenset(("locals", "vars", "exec", "eval"))
 
@@ -59,16 +61,18 @@ def read_variable(name: str, frame: FrameType) -> object:
         return UNKNOWN
     snapshot = frame.f_locals
     value = snapshot.get(name, UNKNOWN)
-    # The snapshot would keep objects alive that the program has dropped.
+    # Clear the snapshot, or it would keep objects alive after the program has dropped them.
     snapshot.clear()
     return value
 
 
 def read_field(owner: object, name: str) -> object:
-    """Returns a method as the function in its class, and a property as the property itself."""
+    """Reads an attribute without running descriptors. A method is returned unbound, and a property
+    unevaluated.
+    """
     value = inspect.getattr_static(owner, name, UNKNOWN)
     if value is UNKNOWN and name.startswith("__"):
-        # The compiler renames a private attribute after its class.
+        # Try the mangled name of a private attribute.
         value = inspect.getattr_static(owner, f"_{type(owner).__name__.lstrip('_')}{name}", UNKNOWN)
     if type(value) is not MemberDescriptorType or issubclass(type(owner), type):
         return value
@@ -92,7 +96,7 @@ def is_plain_key(key: object) -> bool:
 
 
 def list_data_fields(value: object) -> dict[str, object]:
-    """Returns the attributes that an instance has of its own, in a dictionary or in slots."""
+    """Returns an instance's own attributes, from its `__dict__` or its slots."""
     fields: dict[str, object] = {}
     if not _is_data(type(value)):
         return fields
@@ -106,7 +110,7 @@ def list_data_fields(value: object) -> dict[str, object]:
 
 
 def show(value: Any, depth: int = 0) -> str | None:
-    """Returns None for a value that would say nothing, such as a function or a lock."""
+    """Formats a value for a report. Returns None for an uninformative value, such as a function or a lock."""
     kind = type(value)
     if value is None or kind is bool or kind is float:
         return repr(value)
@@ -151,7 +155,9 @@ def _show_compound(value: Any, depth: int) -> str | None:
 
 
 def _is_data(kind: type) -> bool:
-    """The fields of the standard library's objects, and of ours, mean nothing to the user."""
+    """Whether to show an instance's fields. Those of standard library and runner objects mean nothing to the
+    user.
+    """
     if issubclass(kind, (type, ModuleType)):
         return False
     package = str(vars(kind).get("__module__", "builtins")).partition(".")[0]

@@ -1,4 +1,7 @@
-"""At the end of a run, says where each strand waits. `record/waits.ts` finds deadlocks and blocked handlers there."""
+"""Reports where each thread and task is blocked at the end of a run.
+
+`record/waits.ts` uses these reports to find deadlocks and blocked handlers.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from typing import Any, NamedTuple
 from . import channel, holds, locks, observers, scheduler, sources, strands, values
 from .strands import Strand
 
-#: The kinds of `WAIT_KINDS` in the trace package, by the standard class whose method waits.
+#: Maps each standard class with a blocking method to a kind of wait. See `WAIT_KINDS` in the trace package.
 KINDS_BY_CLASS = {
     "Lock": "mutex",
     "Queue": "queue",
@@ -25,7 +28,7 @@ KINDS_BY_CLASS = {
 }
 PACKAGES = (__package__, "asyncio", "_asyncio", "concurrent", "queue", "threading")
 KINDS_BY_FUNCTION = {"sleep": "sleep", "count_round": "loop"}
-#: These only wait for what they were given.
+#: Functions that just wait for their argument, so we look at the next frame.
 WRAPPING_FUNCTIONS = ("wait_for", "wait", "_wait", "as_completed", "_wait_for_one")
 
 
@@ -61,7 +64,8 @@ def _list_tasks() -> Iterator[Waiter]:
         if strand is None or task.done() or strand in running:
             continue
         loop = task.get_loop()
-        # While a callback blocks the loop, all other tasks wait for that one.
+        # Skip the tasks of a loop that is stopped or blocked in a callback. They are only waiting for the
+        # loop.
         if not loop.is_running() or loop in busy_loops:
             continue
         frames = []
@@ -73,7 +77,7 @@ def _list_tasks() -> Iterator[Waiter]:
 
 
 def _has_timeout(loop: Any) -> bool:
-    """Whether the loop has a timer other than a sleep. That may cancel any task."""
+    """Whether the loop has a timer other than a sleep. Such a timer may be a timeout that cancels any task."""
     names = [getattr(timer._callback, "__name__", "") for timer in loop._scheduled if not timer.cancelled()]
     return any(name != "_set_result_unless_cancelled" for name in names)
 
@@ -86,7 +90,10 @@ def _find_kind(receiver: object) -> str | None:
 
 
 def _classify(waiter: Waiter, called: list[FrameType]) -> tuple[str, object] | None:
-    """Returns the kind of a wait, and what it is for. `called` has the frames above the user's, outermost first."""
+    """Returns the kind of a wait, and the object waited for.
+
+    `called` lists the library frames that the user's innermost frame has called, outermost first.
+    """
     for frame in called:
         name = frame.f_code.co_name
         if name in KINDS_BY_FUNCTION:
@@ -112,7 +119,9 @@ def _is_idle(strand: Strand, subject: object) -> bool:
 
 
 def _find_call(strand: Strand, own: list[FrameType]) -> tuple[FrameType, str] | None:
-    """Returns the line that waits in a helper for a reply to the message that it has sent, and that helper's name."""
+    """Detects a strand that is waiting in an RPC helper for a reply. Returns the calling frame and the
+    helper's name.
+    """
     if strand.latest_send is None:
         return None
     sender, (helper, _) = strand.latest_send
@@ -125,11 +134,15 @@ def _find_call(strand: Strand, own: list[FrameType]) -> tuple[FrameType, str] | 
 def _report(waiter: Waiter) -> None:
     strand = waiter.strand
     own = [frame for frame in waiter.frames if frame.f_code.co_filename in sources.files]
-    found = _classify(waiter, waiter.frames[: waiter.frames.index(own[0])][::-1]) if own else None
+    if not own:
+        return
+    library_frames = waiter.frames[: waiter.frames.index(own[0])]
+    found = _classify(waiter, library_frames[::-1])
     if found is None:
         return
     kind, subject = found
-    frame, callee = own[0], ""
+    frame = own[0]
+    callee = ""
     if kind != "mutex":
         call = _find_call(strand, own)
         outside = [index for index, each in enumerate(own) if not sources.is_library(each.f_code.co_filename)]
@@ -155,15 +168,15 @@ def _report_hold(waiter: Waiter, lock: object, frame: FrameType) -> None:
     holder = hold.strand
     code, line = hold.position
     lock_line = hold.lock_line
-    is_with = lock_line is not None and lock_line[1]
+    held_names, is_with, _ = lock_line or ((), False, 0)
     is_paired = lock_line is not None and not any(file.may_hand_over_locks for file in sources.files.values())
-    # Any thread may release a lock, as a signal. A wait is for good only if no other than the holder would.
+    # Python lets any thread release a lock. The wait can be part of a deadlock only if it has no timeout, and
+    # only the holder would release the lock.
     if waiter.has_deadline or hold.position in holds.handed_over or not (is_with or is_paired):
         release = "anyone"
     else:
         release = "block" if is_with else "call"
     name = holds.name_lock(lock, frame)
-    held_names = () if lock_line is None else lock_line[0]
     channel.emit(
         "hold",
         holder.number,

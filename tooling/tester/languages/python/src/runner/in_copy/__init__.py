@@ -1,1 +1,1 @@
-"""A process that runs in a copy of the user's folder has this folder on its `PYTHONPATH`."""
+"""This folder is added to the `PYTHONPATH` of a process that runs in a copy of the user's folder."""

@@ -1,7 +1,8 @@
 """Makes a process import the user's code from the copy of their folder, and never from the original.
 
-An editable install names the original by its absolute path, in a `.pth` file or in an import hook. Python imports a
-module of this name after it has read the `.pth` files, wherever the environment is and whichever tool wrote it.
+An editable install refers to the original by its absolute path, in a `.pth` file or an import hook. Python
+imports `sitecustomize` after it has read the `.pth` files, so we can redirect those paths here, whichever
+tool wrote them.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ def is_within(path: str, folder: str) -> bool:
 
 
 def find_copy(path: str) -> str:
-    """Returns the path itself if the copy only links to it."""
+    """Returns the path's counterpart in the copy. Returns `path` unchanged if the copy only links to it."""
     original = os.path.realpath(path)
     # Python and its packages may be installed in the user's folder, and be too large for the copy.
     is_installed = is_within(original, STANDARD_LIBRARY) or not PACKAGE_FOLDERS.isdisjoint(
@@ -63,7 +64,7 @@ def redirect_finder(finder: Any) -> None:
 
 
 def import_hidden_sitecustomize() -> None:
-    """This module hides the one that the system or the user may have."""
+    """Imports the system's or the user's own `sitecustomize`, which this module shadows."""
     own_module = sys.modules.pop(__name__)
     try:
         __import__(__name__)

@@ -1,5 +1,7 @@
-"""Rewrites the syntax trees of the user's files, in a process of its own. A node gets only the result.
+"""Instruments the syntax trees of the user's files. This runs in a separate process, and nodes load the
+result.
 
-The inserted code calls hooks in `builtins`, and names none of the user's variables. It has the position of the code
-beside it, and is never on the stack while that code runs. So scopes, frames and tracebacks stay as they were.
+The inserted code calls hooks in `builtins`, and never refers to the user's variables. It takes the source
+position of the adjacent code, and is never on the stack while that code runs. Scopes, frames and tracebacks
+therefore do not change.
 """

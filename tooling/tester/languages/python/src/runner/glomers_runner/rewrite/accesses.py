@@ -1,4 +1,8 @@
-"""Finds the variables, attributes and entries that a statement reads and writes, for `state.py`."""
+"""Finds the variables, attributes and entries that a statement reads and writes.
+
+The analysis is static. At run time, `state.py` resolves each access to the object that it reaches. `Access`
+in `host/src/record/drafts.ts` defines the kinds of access.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from .syntax import SCOPES, get_method_name, to_path
 if TYPE_CHECKING:
     from ..state import Access, Step
 
-#: The methods that access only the entry named by their first argument.
+#: Maps each method that accesses only the entry named by its first argument to the kind of that access.
 KEYED_METHODS = {"get": "read", "add": "change", "setdefault": "change", "discard": "assign"}
 NEW_VALUES = (ast.List, ast.Dict, ast.Set, ast.ListComp, ast.DictComp, ast.SetComp, ast.BinOp, ast.JoinedStr)
 CONSTRUCTORS = {"list", "dict", "set", "sorted", "len", "copy", "deepcopy", "defaultdict", "loads"}
@@ -20,27 +24,32 @@ CONSTRUCTORS = {"list", "dict", "set", "sorted", "len", "copy", "deepcopy", "def
 
 def list_accesses(statement: ast.stmt, scope: Scope) -> list[tuple[Access, ast.expr]]:
     """Returns each access with the expression that makes it."""
-    is_naming = isinstance(statement, ast.Assign) and isinstance(statement.targets[0], ast.Name)
-    reference = getattr(statement, "value", None) if is_naming or isinstance(statement, ast.Return) else None
+    assigns_name = isinstance(statement, ast.Assign) and isinstance(statement.targets[0], ast.Name)
+    # In `x = table` and `return table`, the statement only passes on a reference, and reads no contents.
+    passes_reference = assigns_name or isinstance(statement, ast.Return)
+    reference = getattr(statement, "value", None) if passes_reference else None
     found = [access for head in list_head(statement) for access in _walk(head)]
     accesses: list[tuple[Access, ast.expr]] = []
     for kind, node, (name, steps) in found:
         own_kind = "refer" if kind == "read" and node is reference else kind
         is_local = name in scope.local_names
         is_rebinding = not steps and own_kind in ("assign", "refer")
-        # Python soon reuses the address of a temporary object, which would then pass for shared state.
+        # Skip a local that is only rebound, or that holds a new object. Python soon reuses a temporary
+        # object's address, so unrelated temporaries would look like shared state.
         if not is_local or not (is_rebinding or _is_new(scope.initial.get(name))):
             accesses.append(((own_kind, name, is_local, steps), node))
     return accesses
 
 
 def _is_new(value: ast.expr | None) -> bool:
+    """Whether the expression creates a new object."""
     if isinstance(value, ast.Call):
         return (value.func.id if isinstance(value.func, ast.Name) else get_method_name(value)) in CONSTRUCTORS
     return isinstance(value, NEW_VALUES)
 
 
 def _walk(node: ast.AST) -> Iterator[tuple[str, ast.expr, tuple[str, tuple[Step, ...]]]]:
+    """Yields the kind, the expression and the route (see `_to_route`) of each access within `node`."""
     if isinstance(node, SCOPES):
         return
     if isinstance(node, ast.AugAssign) and (route := _to_route(node.target)):

@@ -1,4 +1,7 @@
-"""Finds what a node must know about a file, but cannot see in its code. `sources.FileFacts` has the fields."""
+"""Extracts facts from a file's syntax tree that the runner needs, but cannot get from bytecode.
+
+`sources.FileFacts` holds the results.
+"""
 
 from __future__ import annotations
 
@@ -20,8 +23,12 @@ if TYPE_CHECKING:
     from ..sources import FunctionKey, LockLine
 
 
-def find_spelled_strings(module: ast.Module) -> dict[FunctionKey, frozenset[str]]:
-    """Returns the strings that each function could send as a type: not those by which it chooses a handler."""
+def find_string_literals(module: ast.Module) -> dict[FunctionKey, frozenset[str]]:
+    """Returns each function's string literals that could be the type of a message that it sends.
+
+    Literals that only select a handler do not count, such as those in comparisons, dictionary keys and
+    subscripts.
+    """
     bodies = {(1, "<module>"): module.body}
     for node in ast.walk(module):
         if isinstance(node, FUNCTIONS):
@@ -47,7 +54,11 @@ def _list_values(body: list[ast.stmt]) -> frozenset[str]:
 
 
 def find_lock_lines(module: ast.Module, source: Source) -> dict[int, LockLine]:
-    """Returns the lines that may take a lock. Versions differ in which line of a long statement a frame shows."""
+    """Returns the lines that may acquire a lock.
+
+    Every line of a multi-line statement gets an entry, because Python versions differ in which one a frame
+    reports.
+    """
     lock_lines: dict[int, LockLine] = {}
 
     def add(first: int, locks: list[ast.expr], is_with: bool, next_line: int) -> None:
@@ -72,7 +83,11 @@ def find_lock_lines(module: ast.Module, source: Source) -> dict[int, LockLine]:
 
 
 def may_hand_over_locks(module: ast.Module) -> bool:
-    """Whether any `release` is not a call that follows an `acquire` of the same lock, in the same function."""
+    """Whether one thread may release a lock that another acquired.
+
+    We rule that out only if every `release` is a direct call, and follows an `acquire` of the same lock in
+    the same function.
+    """
     for scope in ast.walk(module):
         if not isinstance(scope, (*FUNCTIONS, ast.Lambda, ast.Module)):
             continue

@@ -1,6 +1,7 @@
-"""Inserts the calls that tell `record.py` which statements run, and with which values.
+"""Inserts the hook calls that tell `record.py` which statements run, and with which values.
 
-Only the repetition of a failed run executes the result. It must pass the same sites as the first run.
+Only the replay of a failed run uses this instrumentation. The replay must pass exactly the same preemption
+sites (see `sites.py`) as the original run.
 """
 
 from __future__ import annotations
@@ -30,12 +31,13 @@ if TYPE_CHECKING:
     from ..state import Access
 
 MAX_NAME_LENGTH = 60
-#: These do nothing worth a line when they are reached.
+#: Declarations, which are not worth a line in the listing.
 UNRECORDED = (*FUNCTIONS, ast.ClassDef, ast.Import, ast.ImportFrom, ast.Global, ast.Nonlocal, ast.Pass)
 
 
 def add_records(module: ast.Module, path: str, source: Source) -> None:
-    # All scopes are analysed first, because an analysis would take the hooks for the user's calls.
+    # Analyse all scopes before rewriting any, because the analysis would mistake our hooks for the user's
+    # calls.
     nodes = [node for node in ast.walk(module) if isinstance(node, (*FUNCTIONS, ast.Module))]
     for node, recorder in [(node, _Records(node, path, source)) for node in nodes]:
         recorder.rewrite(node.body, isinstance(node, FUNCTIONS))
@@ -55,7 +57,8 @@ class _Records:
         statements: list[ast.stmt] = []
         for statement in block:
             if is_recorded and isinstance(statement, FUNCTIONS):
-                # A decorator is a call, such as one that sends a request and registers its callback.
+                # Record each decorator as a call. It may, for example, send a request and register the
+                # function as its callback.
                 for decorator in statement.decorator_list:
                     description = self._encode(decorator, Description(decorator.lineno, "normal", "call"))
                     statements.append(_run_hook(decorator, "__line__", description, decorator is self._entry))
@@ -68,6 +71,7 @@ class _Records:
         block[:] = statements
 
     def _record(self, statement: ast.stmt) -> list[ast.stmt]:
+        """Returns the statement, surrounded by the hook calls that record it."""
         if hasattr(statement, "handlers"):
             for handler in statement.handlers:
                 self._record_handler(handler)
@@ -112,7 +116,9 @@ class _Records:
         statement.value = place(call_hook("__returned__", description, name, value), value)
 
     def _encode(self, node: ast.stmt | ast.expr | ast.ExceptHandler, fields: Description) -> str:
-        """The column comes last, and only tells apart two statements of one line."""
+        """Encodes a statement's description. The final column number only distinguishes statements on the
+        same line.
+        """
         last_line, *others = fields
         return json.dumps([self._path, node.lineno, last_line, self._function_line, *others, node.col_offset])
 
@@ -128,7 +134,9 @@ class _Records:
 
 
 def _find_collection(iterable: ast.expr) -> ast.expr:
-    """Returns `links` for `links.get(node, [])` or `links[node()]`, so that a loop without passes shows a value."""
+    """Returns `links` for `links.get(node, [])` or `links[node()]`, so that an empty loop still shows a
+    value.
+    """
     if to_path(iterable) is not None:
         return iterable
     if isinstance(iterable, ast.Subscript):
@@ -145,7 +153,10 @@ def _is_unrecorded(statement: ast.stmt) -> bool:
 
 
 def _find_entry(block: list[ast.stmt]) -> ast.AST | None:
-    """Returns the first node that is recorded. A separate hook at the start of a function would move its site."""
+    """Returns a function's first recorded node, whose hook also reports the call.
+
+    A separate hook at the start of the function would move the function's first preemption site.
+    """
     for statement in block:
         if isinstance(statement, FUNCTIONS) and statement.decorator_list:
             return statement.decorator_list[0]
@@ -158,7 +169,12 @@ def _find_entry(block: list[ast.stmt]) -> ast.AST | None:
 def _defer_write(
     statement: ast.stmt, description: str, replaced: Shown, accesses: list[tuple[Access, ast.expr]]
 ) -> tuple[Shown, tuple[Access, ...]]:
-    """In `log = await load()`, records the write once the value is known. Returns what to record at the start."""
+    """Delays the record of a write until its value has been computed.
+
+    In `log = await load()`, other code may run between the start of the statement and the write. So we wrap
+    the value in a hook. Returns the old values and the accesses that remain to be recorded at the statement's
+    start.
+    """
     reads = [(access, node) for access, node in accesses if access[0] in ("read", "refer")]
     writes = [access for access, _ in accesses if access[0] not in ("read", "refer")]
     store = statement if isinstance(statement, (ast.Assign, ast.AugAssign, ast.AnnAssign)) else None

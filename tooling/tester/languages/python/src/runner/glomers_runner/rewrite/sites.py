@@ -1,7 +1,8 @@
-"""Inserts the *sites*, at which `preemption.py` may pause a thread. Each is a place where CPython can switch threads.
+"""Inserts a hook at each *site*: a place where CPython can switch threads, so `preemption.py` may pause one.
 
-From 3.10 on, CPython looks for a waiting thread only when a function starts, when a loop jumps back, and when a C
-function returns. So `count += 1` is atomic, and a program may rely on that. CPython 3.9 also looks after each operator.
+Since 3.10, CPython switches threads only when a function starts, when a loop jumps back, and when a C
+function returns. So `count += 1` is atomic, and a program may rely on that. CPython 3.9 may also switch after
+any operator.
 """
 
 from __future__ import annotations
@@ -13,9 +14,10 @@ from typing import Any
 from .syntax import FUNCTIONS, HookCall, call_hook, place, to_path
 
 SWITCHES_AFTER_OPERATORS = sys.version_info < (3, 10)
-#: These versions do not switch just before they enter a `try`.
+#: Before 3.11, CPython does not switch threads just before it enters a `try`.
 GUARDS_TRY = sys.version_info < (3, 11)
-#: These are evaluated with a definition, and a program may read their text or their code.
+#: We do not instrument these fields. They are evaluated as part of a definition, and a program may inspect
+#: their text or code.
 SKIPPED_FIELDS = {"annotation", "returns", "type_params", "decorator_list"}
 
 
@@ -27,8 +29,11 @@ def _create_site(*arguments: Any) -> ast.expr:
     return ast.BoolOp(ast.And(), [ast.Name("__armed__", ast.Load()), call_hook("__site__", *arguments)])
 
 
-def _follow(expression: ast.expr, site: ast.expr) -> ast.expr:
-    """Builds `(expression, site)[0]`. A function around a call would show in `sys._getframe` and in tracebacks."""
+def _append_site(expression: ast.expr, site: ast.expr) -> ast.expr:
+    """Builds `(expression, site)[0]`, which runs the site after the expression.
+
+    A wrapper function would be visible to `sys._getframe` and in tracebacks.
+    """
     pair = ast.Tuple([expression, site], ast.Load())
     return place(ast.Subscript(pair, ast.Constant(0), ast.Load()), expression)
 
@@ -40,7 +45,11 @@ class _Sites(ast.NodeTransformer):
 
     @property
     def _has_sites(self) -> bool:
-        """An event loop is never paused. A module may handle messages, but only in a loop."""
+        """Whether the current scope gets sites.
+
+        Coroutines get none, because we never pause an event loop. Module-level code gets sites only in loops,
+        where it may handle messages.
+        """
         if self._scope is None:
             return self._loop_depth > 0
         return isinstance(self._scope, (ast.FunctionDef, ast.Lambda))
@@ -76,7 +85,9 @@ class _Sites(ast.NodeTransformer):
         return node
 
     def visit_ClassDef(self, node: ast.ClassDef) -> ast.AST:
-        """This is no site. `hashes.py` makes the order of a set of instances the same in each run."""
+        """Adds the decorator of `hashes.py`, which makes sets of instances iterate deterministically. Adds no
+        site.
+        """
         self._visit_scope(node)
         first = node.decorator_list[0] if node.decorator_list else node
         node.decorator_list.insert(0, place(ast.Name("__hash_by_age__", ast.Load()), first))
@@ -88,7 +99,11 @@ class _Sites(ast.NodeTransformer):
         self._loop_depth -= 1
 
     def visit_While(self, node: ast.While) -> ast.AST:
-        """Most versions switch between the condition and the body, but not in the first round. So that is no site."""
+        """Adds a hook that counts iterations, but no site.
+
+        Most versions switch between the condition and the body, except in the first iteration. A site there
+        would allow an interleaving that CPython never produces.
+        """
         self._visit_loop(node)
         if self._scope is None or isinstance(self._scope, FUNCTIONS):
             node.body.insert(0, place(ast.Expr(call_hook("__round__")), node))
@@ -105,9 +120,9 @@ class _Sites(ast.NodeTransformer):
         if not self._has_sites:
             return node
         if isinstance(node.elt, ast.Starred):
-            node.elt.value = _follow(node.elt.value, _create_site())
+            node.elt.value = _append_site(node.elt.value, _create_site())
         else:
-            node.elt = _follow(node.elt, _create_site())
+            node.elt = _append_site(node.elt, _create_site())
         return node
 
     visit_ListComp = visit_SetComp = _visit_comprehension
@@ -118,26 +133,28 @@ class _Sites(ast.NodeTransformer):
             return node
         # In `{**table for table in tables}`, the key is the table, and there is no value.
         if node.value is None:
-            node.key = _follow(node.key, _create_site())
+            node.key = _append_site(node.key, _create_site())
         else:
-            node.value = _follow(node.value, _create_site())
+            node.value = _append_site(node.value, _create_site())
         return node
 
     def visit_Call(self, node: ast.Call) -> ast.AST:
-        """Only the running program knows whether the callee is a C function, so the site gets its path."""
+        """Adds a site after a call. Passes it the callee's path, so that it can check at run time for a C
+        function.
+        """
         callee = to_path(node.func)
         self.generic_visit(node)
         if callee is None or not self._has_sites or isinstance(node, HookCall):
             return node
-        return _follow(node, _create_site(callee))
+        return _append_site(node, _create_site(callee))
 
     def _visit_assignment(self, node: ast.Assign | ast.AugAssign) -> ast.AST:
-        # A recording may have passed the value through a hook.
+        # `records.py` may have wrapped the value in a hook call.
         value = node.value.args[-1] if isinstance(node.value, HookCall) else node.value
         has_operator = isinstance(node, ast.AugAssign) or isinstance(value, ast.BinOp)
         self.generic_visit(node)
         if SWITCHES_AFTER_OPERATORS and has_operator and self._has_sites:
-            node.value = _follow(node.value, _create_site())
+            node.value = _append_site(node.value, _create_site())
         return node
 
     visit_Assign = visit_AugAssign = _visit_assignment

@@ -1,7 +1,7 @@
-"""Tells a recording what a statement does, and which of the node's state it reads and writes.
+"""Describes a statement for the recorder: what it does, and which node state it reads and writes.
 
-Any variable but a parameter may be state, because a node may keep its state in the function that loops over stdin. The
-simulator leaves out the variables that a handler has declared itself.
+Any variable except a parameter may be state, because a node may keep its state in the locals of the function
+that loops over stdin. The simulator later excludes the variables that a handler declared itself.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from .syntax import FUNCTIONS, JUMPS, LOOPS, Function, get_method_name, list_blocks, walk_scope
 
-#: The methods by which lists, sets, dictionaries, deques and queues change.
+#: Matches the methods that mutate lists, sets, dictionaries, deques and queues.
 MUTATOR = re.compile(
     r"add|clear|discard|insert|popitem|put(_nowait)?|remove|reverse|setdefault|sort|(\w+_)?update"
     r"|(append|extend|pop)(left)?"
@@ -54,13 +54,16 @@ class Scope:
         self.local_names = (self.parameters | stored) - self.shared
         self.in_loops = set(walk_scope(each for each in nodes if isinstance(each, LOOPS)))
         self.bound_outside_loops = {each.id for each in _list_stores(nodes) if each not in self.in_loops}
-        #: The expression that each variable starts as.
+        #: The first expression assigned to each variable.
         self.initial: dict[str, ast.expr] = {}
         for assignment in nodes:
             if isinstance(assignment, ast.Assign) and isinstance(assignment.targets[0], ast.Name):
                 self.initial.setdefault(assignment.targets[0].id, assignment.value)
 
     def is_declaration(self, store: ast.Name) -> bool:
+        """Whether an assignment introduces a variable, as opposed to updating one that outlives a call or
+        iteration.
+        """
         outlives_round = store in self.in_loops and store.id in self.bound_outside_loops
         return store.id not in self.shared and not outlives_round
 
@@ -70,7 +73,9 @@ def _list_stores(nodes: list[ast.AST]) -> list[ast.Name]:
 
 
 def list_head(statement: ast.stmt) -> list[ast.AST]:
-    """Returns the parts of a statement without the statements in it, which are recorded by themselves."""
+    """Returns a statement's header, such as the condition of an `if`. Nested statements are recorded
+    separately.
+    """
     if not list_blocks(statement):
         return [statement]
     fields = [getattr(statement, name, None) for name in ("test", "target", "iter", "subject")]
@@ -80,7 +85,7 @@ def list_head(statement: ast.stmt) -> list[ast.AST]:
 def list_targets(statement: ast.stmt) -> list[ast.expr]:
     """Returns the expressions that a statement assigns to, or whose contents it changes."""
     nodes = list(walk_scope(list_head(statement)))
-    # The variables of a comprehension are its own.
+    # Exclude a comprehension's loop variables, which are local to it.
     hidden = set(walk_scope(node.target for node in nodes if isinstance(node, ast.comprehension)))
     targets: list[ast.expr] = []
     for node in nodes:
@@ -106,7 +111,7 @@ def list_operands(condition: ast.expr) -> list[ast.expr]:
 
 
 def list_queued(statement: ast.stmt) -> list[ast.expr]:
-    """Returns the item that a statement puts into a queue. It stands in for the queue, which has no printed form."""
+    """Returns the item that a statement puts into a queue. We show the item, because we cannot print a queue."""
     value = statement.value if isinstance(statement, ast.Expr) else None
     call = value.value if isinstance(value, ast.Await) else value
     if isinstance(call, ast.Call) and get_method_name(call) in ("put", "put_nowait"):

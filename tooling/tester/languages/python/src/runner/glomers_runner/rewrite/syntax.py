@@ -25,13 +25,13 @@ class Source:
         self._lines = [line.encode() for line in decode_source(data).split("\n")]
 
     def quote(self, node: ast.expr | ast.stmt) -> str:
-        """Returns the text of a node, as far as it is on its first line."""
+        """Returns the source text of a node, up to the end of its first line."""
         end = node.end_col_offset if node.end_lineno == node.lineno else None
         return self._lines[node.lineno - 1][node.col_offset : end].decode(errors="replace")
 
 
 def walk_scope(roots: Iterable[ast.AST]) -> Iterator[ast.AST]:
-    """Yields the nodes of trees in the order of the source, without the insides of functions and classes."""
+    """Yields all nodes in source order, without descending into functions and classes."""
     stack = list(roots)[::-1]
     while stack:
         node = stack.pop()
@@ -80,11 +80,11 @@ class HookCall(ast.Call):
 
 
 def call_hook(name: str, *arguments: Any) -> ast.expr:
-    """Builds a call of a hook. An argument that is no expression becomes a constant."""
+    """Builds a call of a hook. Arguments that are not AST expressions become constants."""
     nodes = [argument if isinstance(argument, ast.expr) else ast.Constant(argument) for argument in arguments]
     return HookCall(ast.Name(name, ast.Load()), nodes, [])
 
 
 def place(node: Node, beside: ast.AST) -> Node:
-    """Gives a new node, and the new nodes in it, the position of an old one."""
+    """Copies the source position of `beside` to a generated node and its generated children."""
     return ast.fix_missing_locations(ast.copy_location(node, beside))

@@ -1,4 +1,6 @@
-"""Draws all that the operating system would leave to chance from the node's seed."""
+"""Makes a node deterministic: derives all randomness from its seed, and fixes the CPU count, pid and MAC
+address.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +12,7 @@ from typing import Any
 from . import scheduler
 from .patches import after_import, replace, replace_builtins
 
-#: Pools take their size from the number of processors, which must not depend on the machine.
+#: Thread pools size themselves by the CPU count, so report the same count on every machine.
 CPU_COUNT = 4
 MAC_ADDRESS = 0x02_00_00_00_00_01
 
@@ -19,7 +21,7 @@ _source = random.Random(0)
 
 def seed(value: int, pid: int) -> None:
     _source.seed(value)
-    scheduler.chance.seed(_source.getrandbits(64))
+    scheduler.rng.seed(_source.getrandbits(64))
     random.seed()
     replace_builtins(os, getpid=lambda: pid, getppid=lambda: 1)
 
@@ -40,7 +42,7 @@ def install() -> None:
         process_cpu_count=lambda: CPU_COUNT,
     )
     after_import("ssl", lambda ssl: replace(ssl, RAND_bytes=_source.randbytes))
-    # Without its C module, `uuid` uses `time` and `random`.
+    # Block the C module of `uuid`, so that `uuid` falls back to `time` and `random`, which we control.
     modules: dict[str, Any] = sys.modules
     modules["_uuid"] = None
     after_import("uuid", lambda uuid: replace(uuid, _node=MAC_ADDRESS))
