@@ -16,7 +16,7 @@ const BIN_ADVICE = "Build it with go build, and pass the result to --bin.";
 const CGO_IMPORT = /^\s*(import\s+)?"C"\s*$/m;
 
 /** Matches errors caused by the build target: system calls, or platform-specific files. */
-const SIGNS_OF_PORTABILITY = /syscall\.|x\/sys|unix\.|build constraints|missing function body/;
+const PORTABILITY_ERROR = /syscall\.|x\/sys|unix\.|build constraints|missing function body/;
 
 /**
  * Matches one error in Go's output, including its indented continuation lines. The column is optional,
@@ -86,7 +86,7 @@ export async function explainBuildFailure(
     const reason = `This version of glomers cannot run ${project.toolchain.version} in virtual time: its patches to the standard library do not compile.`;
     return new NeedsRealTime({ cause: "lack", reason }, `${BIN_ADVICE}\n${output}`);
   }
-  if ((skipsFiles || SIGNS_OF_PORTABILITY.test(output)) && (await buildsNatively(project))) {
+  if ((skipsFiles || PORTABILITY_ERROR.test(output)) && (await buildsNatively(project))) {
     const reason =
       "The program compiles for this machine, but not for WebAssembly, which virtual time needs.";
     return new NeedsRealTime({ cause: "lack", reason }, `${BIN_ADVICE}\n${output}`);

@@ -83,7 +83,7 @@ async function listSkippedSystemFiles(
     const { Dir = "", ImportPath, IgnoredGoFiles = [] } = goPackage;
     for (const file of IgnoredGoFiles) {
       const path = join(Dir, file);
-      if (!namesSystem(path)) continue;
+      if (!isOsSpecific(path)) continue;
       namesByPath.set(path, isOwnPackage(goPackage) ? toUserPath(path, directory) : `${ImportPath}/${file}`);
     }
   }
@@ -93,7 +93,7 @@ async function listSkippedSystemFiles(
   return [...namesByPath].filter(([path]) => nativePaths.has(path)).map(([, name]) => name);
 }
 
-function namesSystem(path: string): boolean {
+function isOsSpecific(path: string): boolean {
   if (path.endsWith("_test.go")) return false;
   return SYSTEM_IN_NAME.test(path) || SYSTEM_IN_CONSTRAINT.test(readHead(path, HEAD_BYTES));
 }

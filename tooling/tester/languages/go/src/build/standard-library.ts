@@ -25,11 +25,11 @@ const RUNTIME_SOURCE = `package runtime
 
 var GlomersBeforeExit = func() {}
 
-// GlomersTimerMark points to the calling goroutine's mark. That is 1 if a timer has woken the goroutine, directly
-// or through other goroutines, and 0 if input or a file operation has. syscall/js clears it for those.
+// GlomersTimerMark points to the calling goroutine's timer mark. The mark is 1 if a timer woke the goroutine,
+// directly or through other goroutines. syscall/js resets it to 0 on input, and after a file operation.
 var GlomersTimerMark = func() *uintptr { return &glomersSharedMark }
 
-// glomersSharedMark stays 0. It stands in if the scheduler could not be patched.
+// glomersSharedMark stays 0. It is the fallback if the scheduler could not be patched.
 var glomersSharedMark uintptr
 
 func init() {
@@ -198,7 +198,7 @@ TEXT ·callHost(SB), NOSPLIT, $0
 
 const FILES_SOURCE = `package syscall
 
-// Programs look for texts such as "no such file or directory", which only this target capitalizes.
+// Only this target capitalizes error texts. Undo that, because programs match "no such file or directory".
 func init() {
 	for code, text := range errorstr {
 		if len(text) > 1 && 'A' <= text[0] && text[0] <= 'Z' && text[1] >= 'a' {
@@ -216,7 +216,7 @@ func seekInHost(fd int, offset int64, whence int) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	// A directory is listed from its start again.
+	// Restart the listing, if the file is a directory.
 	file.dirIdx = 0
 	return int64(position.Int()), nil
 }

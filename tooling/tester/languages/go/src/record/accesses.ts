@@ -1,10 +1,13 @@
-/** Reads the records of hooks/state.go. */
+/** Parses the state accesses that hooks/state.go records. */
 import { isObject, isWrite, nameVariable } from "@gossip-glomers/host/record/accesses";
 import { ACCESS_KINDS, type Access, type DraftLine } from "@gossip-glomers/host/record/drafts";
 
 /**
- * The description has the kind of access, and then a shared variable's package, name and fields. Each step is
- * an object (`#4096`), a field's address (`@4104`), a key (`.3`), or an unknown key (`?`).
+ * Parses one access record.
+ *
+ * The first field contains the kind of access. For a shared variable, its package, name and struct fields
+ * follow. Each further field is a step: an object (`#4096`), a field's address (`@4104`), a key (`.3`), or an
+ * unknown key (`?`).
  */
 export function parseAccess(
   line: DraftLine,
@@ -12,7 +15,8 @@ export function parseAccess(
 ): Pick<Access, "kind" | "path"> {
   const [kindName, packageName = "", variable, ...fields] = description.split(" ");
   const kind = ACCESS_KINDS.find((name) => name === kindName) ?? "read";
-  // No package can be named `go`, so that name marks a variable of which each goroutine has its own.
+  // `go` is not a valid package name, so the instrumenter uses it for a variable that is private to a
+  // goroutine.
   const scope = packageName === "go" ? `go ${line.thread}` : packageName;
   const path = variable === undefined ? [] : [nameVariable(scope, variable, line)];
   for (const step of [...fields, ...steps]) {
@@ -31,7 +35,9 @@ export class ReplacedValues {
   /** The latest write to each variable, object or key, or to a part of it. */
   readonly #writes = new Map<string, Access>();
 
-  /** Corrects the `before` of the write's line. */
+  /**
+   * Corrects the old value that the write's line shows, if another line wrote the same state after it began.
+   */
   noteWrite(write: Access): void {
     const { line, path } = write;
     const previous = this.#writes.get(findHolder(write));
@@ -44,6 +50,7 @@ export class ReplacedValues {
   }
 }
 
+/** Returns the variable, field or key that the access writes to. */
 function findHolder({ path }: Access): string {
   return path.findLast((step) => !isObject(step)) ?? "";
 }

@@ -1,4 +1,7 @@
-/** Follows the calls of one goroutine. Go reports no returns, so each line is matched against the real stack. */
+/**
+ * Tracks the active calls of one goroutine. The hooks do not report returns, so we compare the calls with the
+ * real stack at each line.
+ */
 import { RunningCall } from "@gossip-glomers/host/record/calls";
 import type { DraftLine } from "@gossip-glomers/host/record/drafts";
 import type { OwnFrame } from "../run/source-lines.ts";

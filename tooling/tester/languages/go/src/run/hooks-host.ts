@@ -1,6 +1,6 @@
 /**
- * The host's half of the hooks that find races and deadlocks in a Go program. The other half is in
- * `../instrumenter/hooks`. The hooks observe; this side decides when they preempt.
+ * The simulator's side of the hooks that find races and deadlocks in a Go program. The Go side is in
+ * `../instrumenter/hooks`. This side decides when to preempt, and forwards the hooks' reports.
  */
 
 import type { Recorder } from "@gossip-glomers/host/record/recorder";

@@ -1,6 +1,6 @@
 /** Finds the JSON keys that `json.Unmarshal` drops because the target struct has no matching field. */
 
-/** A Go struct's JSON field names, with nested structs. See `shape` in the instrumenter's facts.go. */
+/** A Go struct's JSON field names, with nested structs. See `shape` in assertions_and_json.go. */
 interface Shape {
   readonly [name: string]: Shape | null;
 }

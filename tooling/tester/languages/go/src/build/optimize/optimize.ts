@@ -141,6 +141,7 @@ class FunctionWriter {
 
   #writeJump(target: number, depth: number): void {
     const position = this.#labels.findLastIndex(({ blocks }) => blocks.has(target));
+    // A jump into a loop passes through that loop's dispatch, so it must set the program counter.
     if (typeof this.#labels[position]?.element !== "number") {
       this.#writer.writeInstruction(OP.i32Const, this.#function.blockByPc.indexOf(target));
       this.#writer.writeInstruction(OP.localSet, PC_LOCAL);

@@ -1,11 +1,11 @@
-// Notes the accesses of the standard library's functions for maps and slices. instrument/collections.go decides
-// which hook stands for which function.
+// Records the memory accesses of standard library functions that operate on maps and slices, for the race
+// detector in races.go. instrument/collections.go maps each library function to one of these hooks.
 
 package race
 
 import "reflect"
 
-// ChangeMap is WriteMap for a function of the library.
+// ChangeMap is like WriteMap, for a map that a library function modifies.
 func (s *Site) ChangeMap(line int, expression string, contents any) {
 	s.note(access{target: contents, line: line, expression: expression, isMap: true, isWrite: true})
 }
@@ -15,14 +15,15 @@ func (s *Site) ReadElements(line int, expression string, slice any) {
 	s.noteElements(access{target: slice, line: line, expression: expression}, 0, Len(slice))
 }
 
-// ReadFirstElement notes that the statement searches the slice, and may stop at any element.
+// ReadFirstElement notes a search of the slice. A search may stop early, so only the first element is certain
+// to be read.
 func (s *Site) ReadFirstElement(line int, expression string, slice any) {
 	if Len(slice) > 0 {
 		s.noteElements(access{target: slice, line: line, expression: expression}, 0, 1)
 	}
 }
 
-// Reverse notes that the statement reverses the slice, which leaves a middle element alone.
+// Reverse notes that the statement reverses the slice. The middle element of an odd length is not written.
 func (s *Site) Reverse(line int, expression string, slice any) {
 	length := Len(slice)
 	s.writeElements(line, expression, slice, 0, length/2)
@@ -36,7 +37,8 @@ func (s *Site) Delete(line int, expression string, slice any, from, to int) {
 	}
 }
 
-// Insert notes that the statement inserts so many elements. If they fit, it moves the later elements up in place.
+// Insert notes that the statement inserts count elements. If they fit in the capacity, the later elements
+// move up in place.
 func (s *Site) Insert(line int, expression string, slice any, index, count int) {
 	if count > 0 {
 		s.writeElements(line, expression, slice, index, Len(slice)+count)

@@ -1,8 +1,9 @@
-// Finds waits for a mutex that can never end, in the wait-for graph (Holt, "Some Deadlock Properties of Computer
-// Systems", 1972): a cycle, or a mutex whose holder has ended.
+// Detects deadlocks in the wait-for graph (Holt, "Some Deadlock Properties of Computer Systems", 1972). A
+// deadlock is a cycle in the graph, or a wait for a mutex whose holder has exited.
 //
-// Go lets any goroutine unlock a mutex, so neither proves anything by itself. The instrumenter supplies the rest
-// of the proof: every Unlock of that mutex follows a Lock in the same function, so only the holder can reach one.
+// Go lets any goroutine unlock a mutex, so neither case is a proof by itself. We therefore consider only
+// mutexes for which the instrumenter has shown that every Unlock follows a Lock in the same function. Only
+// the holder can release such a mutex. See Site.MayBeHandedOver.
 
 package race
 
@@ -11,17 +12,18 @@ import (
 	"strings"
 )
 
-// edge says that one request for a mutex cannot succeed before another is released.
+// edge is an edge of the wait-for graph: the waiter cannot get its mutex until the blocker releases it.
 type edge struct {
 	waiter  *lockRequest
 	blocker *lockRequest
 }
 
-// reportedDeadlocks has the sites of the blockers in the deadlocks that were reported.
+// reportedDeadlocks contains the sites of the blockers in earlier reports, so that we report each deadlock
+// once.
 var reportedDeadlocks = map[*Site]bool{}
 
-// checkForDeadlock reports whether the request waits for a leaked mutex, or closes a cycle. The caller holds
-// the guard.
+// checkForDeadlock sends a report to the host if the request waits for a leaked mutex, or closes a cycle. The
+// caller must hold the guard.
 func checkForDeadlock(request *lockRequest) {
 	for _, blocker := range findBlockers(request) {
 		if !blocker.site.MayBeHandedOver && blocker.goroutine.HasEnded() {
@@ -34,7 +36,7 @@ func checkForDeadlock(request *lockRequest) {
 	}
 }
 
-// findPath searches depth first for a chain of waits from the request to a mutex that the target blocks.
+// findPath searches depth first for a chain of waits that leads from the request to the target goroutine.
 func findPath(request *lockRequest, target *goroutine, visited map[*goroutine]bool) []edge {
 	for _, blocker := range findBlockers(request) {
 		holder := blocker.goroutine
@@ -55,8 +57,9 @@ func findPath(request *lockRequest, target *goroutine, visited map[*goroutine]bo
 	return nil
 }
 
-// findBlockers returns the holds that conflict with a request. If a reader has none, it is queued behind a
-// writer that waits, which is why a recursive read lock can deadlock.
+// findBlockers returns the holds that conflict with a request. If no hold conflicts with a reader, the reader
+// may be queued behind a waiting writer, which is then its blocker. That is how a recursive read lock
+// deadlocks.
 func findBlockers(request *lockRequest) []*lockRequest {
 	var blockers []*lockRequest
 	for i := range holds {
@@ -75,7 +78,8 @@ func findBlockers(request *lockRequest) []*lockRequest {
 	return nil
 }
 
-// isBlockedOnMutex is false for a goroutine that has been granted its mutex, but has not run since.
+// isBlockedOnMutex reports whether the goroutine is parked in Lock or RLock. It is false for a goroutine that
+// has been granted its mutex, but has not run since.
 func (g *goroutine) isBlockedOnMutex() bool {
 	if g.awaited == nil {
 		return false

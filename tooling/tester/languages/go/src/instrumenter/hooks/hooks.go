@@ -1,8 +1,9 @@
-// The hooks are the run-time half of the checks for races and locks. The instrumenter inserts calls of them into
-// the user's packages.
+// The hooks detect races and deadlocks at run time, and record which lines run. The instrumenter inserts
+// calls to them into the user's packages. They talk to the host: the simulator's side of the WebAssembly
+// boundary, in run/hooks-host.ts. Start with preemption.go and races.go.
 //
-// The build adds these files to the standard package runtime/race, which is empty on WebAssembly. Unlike a new
-// package, that one can be imported from any module, workspace or single file.
+// The build adds these files to the standard package runtime/race, which is empty on WebAssembly. Unlike a
+// new package, a standard one can be imported from any module, workspace or single file.
 
 package race
 
@@ -15,7 +16,7 @@ import (
 	"unsafe"
 )
 
-// The calls of the host. Keep them in step with run/hooks-host.ts.
+// The call numbers for js.CallHost. They must match run/hooks-host.ts.
 const (
 	callAttach           = 16 // The buffer is Host.
 	callBeginPause       = 17 // Returns for how many milliseconds to preempt the goroutine.
@@ -36,18 +37,18 @@ var Host struct {
 	now int64
 	// The id of the message that has just been delivered, until a goroutine claims it.
 	message int64
-	// Increases with each resumption in which a goroutine may be preempted.
+	// Numbers the rounds. A round is a resumption of the program for which the host has planned a preemption.
 	round uint32
-	// A goroutine is preempted when either of these falls below 0. They count sites, and calls of Lock by a
-	// goroutine that has locked before.
+	// A goroutine is preempted when either countdown falls below 0. The first counts calls to At. The second
+	// counts calls to Lock by goroutines that have locked a mutex before.
 	siteCountdown int32
 	lockCountdown int32
 	// The number of sites, and the id of the callback that calls inspect. The hooks write these two.
 	siteCount       uint32
 	inspectCallback uint32
-	// Whether the program has to call At: a goroutine may be preempted, or one is.
+	// Whether instrumented code must call At. True while a preemption is planned or in progress.
 	IsWatching bool
-	// Whether the program has to record what it does. The host sets this once, when it is attached.
+	// Whether instrumented code must call the hooks in recording.go. The host sets this once, during Attach.
 	IsRecording bool
 }
 
@@ -65,7 +66,7 @@ type Site struct {
 	MayBeHandedOver bool
 
 	visits visitCounter
-	// The visits that were points of preemption, in all rounds.
+	// The number of visits, over all rounds, at which this site was sampled. See sharing.go.
 	totalVisits uint
 	// The writes to a map that IsRareWrite has counted.
 	mapWrites uint
@@ -92,13 +93,13 @@ type sourceLine struct {
 
 const maxQuotedRunes = 120
 
-// The generated tables, to which the inserted calls refer by index.
+// The tables that the instrumenter generates. Inserted calls refer to their entries by index.
 var (
 	files []SourceFile
 	sites []Site
 )
 
-// Attach starts the hooks. The package of the tables calls it, before any of the user's code runs.
+// Attach initializes the hooks. The generated tables package calls it before any user code runs.
 func Attach(allFiles []SourceFile, allSites []Site) {
 	files = allFiles
 	sites = allSites
@@ -115,13 +116,14 @@ func Attach(allFiles []SourceFile, allSites []Site) {
 	}
 }
 
-// The id of the goroutine that is encoding a report, or 0. Those reads must not call the hooks again.
+// reportingGoroutine is the id of the goroutine that is encoding a report, or 0. The JSON encoder calls the
+// hook in reflection.go, which must ignore that goroutine.
 var reportingGoroutine uint64
 
-// The caller holds the guard.
+// report sends a value to the host as JSON. The caller must hold the guard.
 func report(call int, value any) {
 	reportingGoroutine = runtime.GlomersCurrentGoroutine().ID
-	// The values are this package's own structs, which always have an encoding.
+	// Ignore the error, because this package's own structs can always be encoded.
 	encoded, _ := json.Marshal(value)
 	reportingGoroutine = 0
 	js.CallHost(call, encoded)
@@ -153,12 +155,12 @@ func quoteLine(file, line int) sourceLine {
 	return quote
 }
 
-// goroutine is what the hooks know about a goroutine that has called one of them.
+// goroutine holds our state for a goroutine that has called a hook.
 type goroutine struct {
 	runtime.GlomersGoroutine
-	// The message for which the goroutine was started. That makes it the message's handler.
+	// The message that the goroutine was started to handle, or noMessage.
 	message int64
-	// When it last ran. It has been in its current wait at least since then.
+	// When the goroutine last called a hook. We use this as the start of its current wait.
 	lastActiveAt int64
 	// The mutex that it is waiting for, if any.
 	awaited   *lockRequest
@@ -174,15 +176,17 @@ func (g *goroutine) handledMessage() *int64 {
 }
 
 var (
-	// The latest goroutine of each descriptor, so the map grows only with the number of concurrent goroutines.
+	// Maps each runtime descriptor to its latest goroutine. The runtime reuses descriptors, so this map grows
+	// only with the number of concurrent goroutines.
 	goroutines = map[unsafe.Pointer]*goroutine{}
-	// Saves a lookup while one goroutine keeps running.
+	// Caches the result of current, to save a lookup while one goroutine keeps running.
 	lastGoroutine = &goroutine{}
 	// The number of calls of Step, by all goroutines.
 	stepCount uint64
 )
 
-// Step precedes each statement that can block. It returns false, so that it can also precede a condition.
+// Step runs before each statement that can block, and marks the goroutine as active. It returns false, so
+// that the instrumenter can also insert it into a condition, as `Step() || condition`.
 func Step() bool {
 	stepCount++
 	current()
@@ -201,8 +205,11 @@ func current() *goroutine {
 	return g
 }
 
-// The program runs until it is idle after each message, so the first new goroutine is that message's handler.
-// Goroutines that the handler starts come later, and may wait forever by design.
+// findOrRegister returns the state of a goroutine, and creates it on first use.
+//
+// After each message, the program runs until it is idle. So we take the first new goroutine to be that
+// message's handler. Any goroutines that the handler starts do not count as handlers, because they may wait
+// forever by design.
 func findOrRegister(identity runtime.GlomersGoroutine) *goroutine {
 	guard.Lock()
 	defer guard.Unlock()

@@ -1,5 +1,5 @@
-// At the end of a run, lists the goroutines that have been waiting for a long time. This proves no deadlock: it
-// only says where they wait. The diagnostics decide whether that matters.
+// At the end of a run, reports the goroutines that have been blocked for a long time, and where. Such a wait
+// does not prove a deadlock, so the diagnostics package decides whether it matters.
 
 package race
 
@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// A client gives up after this long. A handler that has run since is still in progress.
+// minWait is the client's timeout. A handler that ran more recently is not considered blocked.
 const minWait = int64(5 * time.Second)
 
 const maxStackDepth = 64
@@ -49,7 +49,7 @@ func inspect() {
 	var faults []*blockedHandlerJSON
 	faultAt := map[sourceLine]*blockedHandlerJSON{}
 	for _, g := range listGoroutines() {
-		// The holder of a mutex may have ended after the last goroutine began to wait for it.
+		// Check again, because the holder may have exited after the last waiter's own check.
 		if g.isBlockedOnMutex() {
 			checkForDeadlock(g.awaited)
 		}
@@ -82,7 +82,7 @@ func describeBlockedHandler(g *goroutine) *blockedHandlerJSON {
 		return fault
 	}
 	hold := findOldestHold(g.awaited)
-	// If the mutex changes hands, the queue for it is long, but it moves.
+	// Do not report a mutex that changed hands recently. Its queue may be long, but it is moving.
 	if hold == nil || Host.now-hold.since < minWait {
 		return nil
 	}
@@ -90,10 +90,10 @@ func describeBlockedHandler(g *goroutine) *blockedHandlerJSON {
 	return fault
 }
 
-// mayBeIdle reports whether a goroutine that is no handler may only be waiting for work.
+// mayBeIdle reports whether a goroutine that handles no message may just be waiting for work.
 func mayBeIdle(g *goroutine, wait *waitJSON) bool {
 	if wait.On == "call" {
-		// The main goroutine waits for input, in a call of the library.
+		// The main goroutine normally waits for input inside a library call.
 		return g.ID == mainGoroutineID
 	}
 	return wait.On != "send" && wait.On != "mutex"

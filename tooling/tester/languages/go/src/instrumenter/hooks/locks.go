@@ -20,10 +20,10 @@ type lockRequest struct {
 	since int64
 }
 
-// holds has the mutexes that are locked now, oldest first. There are seldom more than a few.
+// holds lists the requests that currently hold a mutex, oldest first. There are seldom more than a few.
 var holds []lockRequest
 
-// TrackedMutex stands in for a *sync.Mutex.
+// TrackedMutex wraps a *sync.Mutex.
 type TrackedMutex struct {
 	site  *Site
 	mutex *sync.Mutex
@@ -52,7 +52,7 @@ func (m TrackedMutex) Unlock() {
 	m.mutex.Unlock()
 }
 
-// TrackedRWMutex stands in for a *sync.RWMutex.
+// TrackedRWMutex wraps a *sync.RWMutex.
 type TrackedRWMutex struct {
 	site  *Site
 	mutex *sync.RWMutex
@@ -110,7 +110,7 @@ func Locker(index int, locker sync.Locker) sync.Locker {
 	return locker
 }
 
-// TrackedCond stands in for a *sync.Cond, whose Wait unlocks and locks a mutex.
+// TrackedCond wraps a *sync.Cond. We track it because Wait unlocks and relocks a mutex.
 type TrackedCond struct {
 	cond *sync.Cond
 }
@@ -153,7 +153,7 @@ func (r lockRequest) hold() {
 	r.goroutine.lastActiveAt = Host.now
 	r.goroutine.hasLocked = true
 	guard.Lock()
-	// A conflicting hold was released by code that is not instrumented.
+	// We got the mutex, so uninstrumented code must have released any conflicting hold. Drop such holds.
 	for i := len(holds) - 1; i >= 0; i-- {
 		if holds[i].conflictsWith(&r) {
 			removeHold(i)
@@ -174,7 +174,8 @@ func (r *lockRequest) conflictsWith(other *lockRequest) bool {
 	return r.mutex == other.mutex && !(r.isRead && other.isRead)
 }
 
-// release removes the caller's latest hold on the mutex, or else the oldest: Go lets any goroutine unlock.
+// release removes the caller's latest hold on the mutex. If the caller has none, it removes the oldest hold,
+// because Go lets any goroutine unlock a mutex.
 func release(mutex unsafe.Pointer) (released lockRequest, wasHeld bool) {
 	g := current()
 	guard.Lock()
@@ -190,7 +191,7 @@ func release(mutex unsafe.Pointer) (released lockRequest, wasHeld bool) {
 	}
 	if found >= 0 {
 		released = holds[found]
-		// The instrumenter's analysis is by syntax, so let the run correct it.
+		// The instrumenter's syntactic analysis can miss a handover, so record the ones that we observe.
 		if released.goroutine != g {
 			released.site.MayBeHandedOver = true
 		}

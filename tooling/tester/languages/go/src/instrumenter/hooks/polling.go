@@ -1,38 +1,46 @@
-// Lets time pass in loops that poll. WebAssembly has no preemption and computing takes no virtual time, so a
-// loop such as `for !ready.Load() {}` would otherwise stop the whole simulation.
+// Advances virtual time in loops that poll. WebAssembly has no preemption, and computation takes no virtual
+// time, so a loop such as `for !ready.Load() {}` would otherwise hang the simulation.
 //
-// A loop sleeps once its iterations in one instant have used up an allowance, and only an iteration that polls
-// costs much of it. An iteration computes if it advances a variable on which the loop's end depends, or if it
-// changes something and observes neither other goroutines nor the clock. Any other iteration polls.
+// Each loop has an allowance per instant of virtual time, and sleeps when its iterations have used it up. An
+// iteration that computes is cheap, and one that polls is expensive. An iteration computes if either:
+//
+//   - it advances a variable on which the loop's exit depends, or
+//   - it has a side effect, and observes neither other goroutines nor the clock.
+//
+// Any other iteration polls.
 
 package race
 
 import "time"
 
 const (
-	// The allowance halves with each sleep, so that polling takes little real time. An iteration that computes
-	// costs 1, so such a loop sleeps only if it is probably endless, and the report can then name its line.
+	// The allowance halves with each sleep, so that polling takes little real time. An iteration that
+	// computes costs 1, so a computing loop sleeps only if it is probably endless. The report can then name
+	// its line.
 	initialAllowance = 1 << 27
 	pollCost         = 1 << 10
-	// Calling a dependency or using a channel is far slower than reading a flag.
+	// A poll that may block, such as a channel operation or a call to a dependency, costs more. It takes far
+	// more real time than reading a flag.
 	slowPollCost  = 1 << 14
 	minIterations = 4
 	pollInterval  = time.Millisecond
-	// Goroutines in the same loop share the processor: each further group of this size adds an interval.
+	// Goroutines that poll in the same loop share one CPU. So each sleep grows by one interval for every this
+	// many sleepers.
 	sleepersPerInterval = 8
-	// A longer gap between two sleeps of a goroutine means that it has left the loop in between.
+	// After a longer gap between two sleeps, we assume that the goroutine left the loop in between.
 	maxPollGap = int64(time.Second)
 )
 
 type loopState struct {
 	instant int64
-	// The iterations in that instant, and their cost.
+	// The number of iterations during `instant`, and their total cost.
 	iterations int
 	cost       int
 	// The counters when the latest iteration began, and whether Advance has been called since.
 	counters    activityCounters
 	hasAdvanced bool
-	// How often the loop has slept since it last waited by itself, and whether it did in that instant.
+	// How often we have put the loop to sleep since it last waited on its own, and whether we did so during
+	// `instant`.
 	sleeps   uint
 	hasSlept bool
 	// The number of goroutines that sleep in it now.
@@ -46,38 +54,42 @@ type pollingState struct {
 	lastAt   int64
 }
 
-// Changes counts the updates that outlast an iteration, and the calls of standard packages that only compute.
+// Changes counts side effects: updates that outlive a loop iteration, and calls to standard packages that
+// only compute.
 var Changes uint64
 
 var observations uint64
 
 type activityCounters struct{ changes, observations, steps uint64 }
 
-// Change precedes a call of a standard package that only computes. Like Step, it returns false.
+// Change runs before a call to a standard package that only computes. Like Step, it returns false.
 func Change() bool {
 	Changes++
 	return false
 }
 
-// Observe precedes whatever can see other goroutines or the clock. Like Step, it returns false.
+// Observe runs before an operation that can observe other goroutines or the clock. Like Step, it returns
+// false.
 func Observe() bool {
 	observations++
 	return false
 }
 
-// Advance precedes a statement such as `i++`, in a loop whose end depends on i.
+// Advance runs before a statement such as `i++`, if the loop's exit condition depends on i.
 func Advance(index int) {
 	sites[index].loop.hasAdvanced = true
 }
 
-// EnterLoop precedes a loop that may poll.
+// EnterLoop runs before a loop that may poll. It resets the loop's state, unless another goroutine sleeps in
+// it.
 func EnterLoop(index int) {
 	if loop := &sites[index].loop; loop.sleepers == 0 {
 		*loop = loopState{}
 	}
 }
 
-// Iterate begins each iteration of such a loop.
+// Iterate runs at the start of each iteration of a loop that may poll, and sleeps if the allowance is used
+// up.
 func Iterate(index int) {
 	site := &sites[index]
 	loop := &site.loop

@@ -1,4 +1,7 @@
-// Preempts a goroutine where the host says, by putting it to sleep, and records what happens meanwhile.
+// Simulates preemption, by putting a goroutine to sleep at a site that the host has chosen.
+//
+// Before it sleeps, the goroutine lists the memory accesses of its current statement. Other goroutines that
+// run during the pause "overtake" it, and races.go compares their accesses with that list.
 
 package race
 
@@ -20,8 +23,9 @@ type preemption struct {
 
 const maxOvertakingMessages = 16
 
-// Only the first visits of a site in a round are points of preemption, or a long loop would get all of them. The
-// second is where a loop can race with a goroutine that its first iteration has started.
+// Only the first visits of a site in each round count towards the countdown. Otherwise a long loop would
+// attract nearly all preemptions. We allow two, because the second iteration of a loop can race with a
+// goroutine that the first one started.
 const maxVisitsPerRound = 2
 
 var (
@@ -31,8 +35,8 @@ var (
 	pauseCount int
 )
 
-// At is a point at which a goroutine can be preempted. listAccesses names the memory that the adjacent
-// statement accesses. At returns false, so that it can also precede a condition.
+// At is a preemption point. listAccesses reports the memory that the adjacent statement accesses. Like Step,
+// At returns false.
 func At(index int, listAccesses func(*Site)) bool {
 	site := &sites[index]
 	if preempted != nil {
@@ -50,11 +54,12 @@ func At(index int, listAccesses func(*Site)) bool {
 
 const maxRareWrites = 16
 
-// IsRareWrite precedes At where a statement writes to a map. It makes At pause at the site's 1st, 2nd, 4th… write,
-// because a random pause seldom hits a line that runs only a few times, such as one that registers a new key.
+// IsRareWrite runs before At if the statement writes to a map. It makes At pause on the site's 1st, 2nd, 4th…
+// write. A random pause would seldom hit a line that runs only a few times, such as one that registers a new
+// key.
 func IsRareWrite(index int) bool {
 	site := &sites[index]
-	// No round ever begins if preemption is off.
+	// Host.round stays 0 if preemption is disabled.
 	if site.mapWrites == maxRareWrites || preempted != nil || Host.round == 0 {
 		return false
 	}
@@ -87,8 +92,9 @@ func (c *visitCounter) count(limit int) bool {
 	return c.visits <= limit
 }
 
-// beforeLock is a second, likelier kind of point. A goroutine that has locked before either holds a mutex, as in
-// a lock-order deadlock, or is between two critical sections, as in a check-then-act.
+// beforeLock is the preemption point before a Lock. It has its own countdown, because pauses here find more
+// bugs. It applies only to a goroutine that has locked before. Such a goroutine either holds a mutex, as in a
+// lock-order deadlock, or is between two critical sections, as in a check-then-act race.
 func beforeLock(site *Site) {
 	if !Host.IsWatching || preempted != nil || !current().hasLocked || !site.visits.count(maxVisitsPerRound) {
 		return
@@ -109,7 +115,8 @@ func preempt(site *Site, listAccesses func(*Site)) {
 	p.isListing = false
 	guard.Unlock()
 
-	// This timer is not the program's, so it must not count as the cause of what follows.
+	// Preserve the timer mark. The program did not set this timer, so it must not appear as the cause of
+	// later lines.
 	timerMark := *runtime.GlomersTimerMark()
 	time.Sleep(time.Duration(js.CallHost(callBeginPause, nil)) * time.Millisecond)
 	*runtime.GlomersTimerMark() = timerMark

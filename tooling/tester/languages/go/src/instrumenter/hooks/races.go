@@ -18,7 +18,8 @@ type access struct {
 	isMap      bool
 	file, line int
 	expression string
-	// The package of the standard library that reads for the user's line, if any. There is no expression then.
+	// The standard package, such as "fmt", that performs this read on behalf of the user's line. If set, the
+	// expression is empty.
 	reader    string
 	goroutine *goroutine
 }
@@ -40,14 +41,16 @@ var reportedRaces = map[[2]lineKey]bool{}
 
 type lineKey struct{ file, line int }
 
+// visit runs listAccesses on behalf of g, which is nil if the site is only being sampled.
 func (s *Site) visit(listAccesses func(*Site), g *goroutine) {
 	s.visitor = g
-	// An address may involve a nil pointer or a bad index. Whether that panics is up to the statement itself.
+	// Computing an address may panic on a nil pointer or a bad index. Suppress that, so that only the user's
+	// own statement can panic.
 	defer func() { _ = recover() }()
 	listAccesses(s)
 }
 
-// NoAccesses is the list of a statement that accesses no shared memory.
+// NoAccesses is the listAccesses function of a statement that accesses no shared memory.
 func NoAccesses(*Site) {}
 
 // Read notes that the statement reads what the pointer points to.
@@ -70,8 +73,8 @@ func (s *Site) WriteMap(line int, expression string, contents any) {
 	s.note(access{target: contents, line: line, expression: expression, isMap: true, isWrite: true})
 }
 
-// Append notes that the statement appends so many elements to the slice. If they fit, they are written in place,
-// where another slice of the same array may see them.
+// Append notes that the statement appends count elements to the slice. If they fit in the capacity, they are
+// written in place, where another slice of the same array may see them.
 func (s *Site) Append(line int, expression string, slice any, count int) {
 	length := Len(slice)
 	s.noteElements(access{target: slice, isWrite: true, line: line, expression: expression}, length, length+count)
@@ -112,7 +115,8 @@ func (s *Site) note(a access) {
 	s.record(a)
 }
 
-// record keeps an access of the goroutine that is being preempted, and compares any other one with those.
+// record stores the access if it belongs to the goroutine that is being preempted. During a pause, it checks
+// the access against the stored ones.
 func (s *Site) record(a access) {
 	a.file = s.File
 	a.goroutine = s.visitor
@@ -158,7 +162,7 @@ func reportRace(first, second access) {
 		return
 	}
 	reportedRaces[[2]lineKey{a, b}] = true
-	// A library's read has no name in the source, but the write that it conflicts with has.
+	// A library's read has no expression in the user's source, so name it after the conflicting write.
 	if first.reader != "" {
 		first.expression = second.expression
 	}
@@ -183,7 +187,7 @@ func (a access) toJSON() accessJSON {
 	}
 }
 
-// The caller holds the guard.
+// holdsReadLock reports whether g holds any RWMutex for reading. The caller must hold the guard.
 func (g *goroutine) holdsReadLock() bool {
 	for _, hold := range holds {
 		if hold.goroutine == g && hold.isRead {

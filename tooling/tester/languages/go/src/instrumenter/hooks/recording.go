@@ -1,8 +1,9 @@
-// Tells the host which lines run, and with which values. The host asks for this only when it repeats a run that
-// has failed, and record/process-recorder.ts reads the records.
+// Records which lines run, and with which values. The host enables this only when it replays a failed run.
+// record/process-recorder.ts reads the records.
 //
-// The second run must equal the first. So nothing here may allocate, which would move the garbage collector's
-// cycles, or block, or call a method of the program. The random numbers that a map's iterator draws are put back.
+// The replay must behave exactly like the original run. So this code must not block, call the program's
+// methods, or allocate, because an allocation would shift the garbage collector's cycles. Iterating over a
+// map draws random numbers, so endRecord restores the runtime's random state.
 
 package race
 
@@ -15,7 +16,8 @@ import (
 	"unsafe"
 )
 
-// A record has fields that are separated by tabs: its kind, the goroutine, and what the kind needs.
+// The record that is being built. Its fields are separated by tabs: the kind, the goroutine's id, and then
+// fields that depend on the kind.
 var (
 	recordBuffer [16 * 1024]byte
 	record       []byte
@@ -27,7 +29,7 @@ type (
 	Error = error
 )
 
-// A longer input of json.Unmarshal is not compared with its target.
+// maxDecodedBytes is the longest input of json.Unmarshal that we check for dropped fields.
 const maxDecodedBytes = 8 * 1024
 
 func startRecording() {
@@ -69,8 +71,8 @@ func addNumber(number int) {
 	record = strconv.AppendInt(append(record, '\t'), int64(number), 10)
 }
 
-// hide keeps escape analysis from seeing where a pointer goes. Otherwise every variable that may be recorded
-// would live on the heap, also in a run that records nothing. The result must not outlive the call.
+// hide conceals a pointer from escape analysis. Otherwise every variable that may be recorded would move to
+// the heap, even in a run that records nothing. The result must not outlive the call.
 //
 //go:nosplit
 func hide(pointer unsafe.Pointer) unsafe.Pointer {
@@ -82,7 +84,8 @@ func hideValue(value any) any {
 	return *(*any)(hide(unsafe.Pointer(&value)))
 }
 
-// Line precedes a statement, whose head ends on lastLine. Like all functions below, it returns false.
+// Line runs before a statement. lastLine is where the statement's header ends, such as the condition of an
+// `if`. Like all hooks below, Line returns false, so that the instrumenter can chain calls with ||.
 func Line(file, line, lastLine int, description string) bool {
 	beginLineRecord("line", file, line)
 	addNumber(int(*runtime.GlomersTimerMark()))
@@ -92,7 +95,7 @@ func Line(file, line, lastLine int, description string) bool {
 	return false
 }
 
-// Started follows a line that has started a goroutine.
+// Started runs after a statement that has started a goroutine.
 func Started(file, line int) bool {
 	beginLineRecord("started", file, line)
 	addNumber(int(runtime.GlomersLatestGoroutineID()))
@@ -151,7 +154,8 @@ func Assertion(file, line int, name, expected string, operand any, hasMatched bo
 	return false
 }
 
-// Decoding precedes json.Unmarshal. The shape lists the fields of its target; see describeShape.
+// Decoding runs before json.Unmarshal. shape lists the fields of the target. See
+// instrument/assertions_and_json.go.
 func Decoding(file, line int, shape string, data []byte) bool {
 	if len(data) > maxDecodedBytes {
 		return false
@@ -163,7 +167,8 @@ func Decoding(file, line int, shape string, data []byte) bool {
 	return false
 }
 
-// recordUnexportedFields notes the fields with a value that encoding/json is about to leave out of a struct.
+// recordUnexportedFields notes the unexported, non-zero fields that encoding/json is about to omit from a
+// struct.
 func recordUnexportedFields(structure reflect.Value) {
 	for i := 0; i < structure.NumField(); i++ {
 		name, isEmbedded := reflect.GlomersDescribeField(structure.Type(), i)

@@ -1,8 +1,8 @@
-// Checks the maps and slices that the standard library reads for the user's code, as in
-// `n.Reply(msg, map[string]any{"messages": s.values})`.
+// Detects races on maps and slices that the standard library reads on the user's behalf, as in `n.Reply(msg,
+// map[string]any{"messages": s.values})`.
 //
-// The build makes encoding/json and fmt call a hook right before each such read. So the check needs no model of
-// a dependency: it makes no difference which locks Reply takes, or which fields a MarshalJSON leaves out.
+// The build patches encoding/json and fmt to call a hook right before each such read. So we need no model of
+// the dependency: it does not matter which locks Reply takes, or which fields a MarshalJSON method omits.
 
 package race
 
@@ -17,11 +17,11 @@ import (
 // Only the first reads in a round are compared with the sampled writes, so that a large body stays cheap.
 const maxReflectedReadsPerRound = 16
 
-// No path that a report shows is longer.
+// maxPathBytes is the size of the buffer that receives a source file's path from the host.
 const maxPathBytes = 1024
 
 var (
-	// Counts the reads. Each has the line of its caller, so they cannot have fixed sites.
+	// Counts the reads in the current round. They share one counter, because they have no site of their own.
 	reflectedReads visitCounter
 
 	jsonMarshalerType = reflect.TypeOf((*json.Marshaler)(nil)).Elem()
@@ -32,8 +32,8 @@ func init() {
 	reflect.GlomersBeforeRead = beforeReflectedRead
 }
 
-// beforeReflectedRead is the counterpart of At. The reader is the name of a package, and the container is a map
-// or a slice.
+// beforeReflectedRead is the preemption point for a library's read, as At is for the user's statements.
+// reader is the library package's name, and container is a map or a slice.
 func beforeReflectedRead(reader string, container reflect.Value) {
 	if !Host.IsWatching || runtime.GlomersCurrentGoroutine().ID == reportingGoroutine {
 		return
@@ -74,8 +74,8 @@ func (p *preemption) conflictsWithAny(reads []access) bool {
 	return false
 }
 
-// listReflectedReads returns the memory that encoding a container is certain to read. Nested containers get
-// their own calls of the hook.
+// listReflectedReads returns the memory that encoding a container is certain to read. It omits nested
+// containers, because the encoder calls the hook again for each.
 func listReflectedReads(container reflect.Value) []access {
 	var reads []access
 	add := func(start, size uintptr, isMap bool) {
@@ -95,13 +95,13 @@ func listReflectedReads(container reflect.Value) []access {
 	return reads
 }
 
-// isEncodedWhole reports whether the encoder itself reads all bytes of an element. It skips some fields of a
-// struct, and a method of the element may take a lock first.
+// isEncodedWhole reports whether the encoder itself reads every byte of an element. That is false for a
+// struct, which may have skipped fields, and for a custom marshaler, which may take a lock first.
 func isEncodedWhole(element reflect.Type) bool {
 	if element.Kind() == reflect.Struct {
 		return false
 	}
-	// Only a type that a package declares can have methods.
+	// Only a named type can have methods.
 	if element.PkgPath() != "" {
 		pointer := reflect.PointerTo(element)
 		if pointer.Implements(jsonMarshalerType) || pointer.Implements(textMarshalerType) {

@@ -1,14 +1,16 @@
-// Guesses which maps and slices are shared, so that a goroutine is preempted right where it encodes one of them.
+// Guesses which maps and slices are shared, so that we can preempt a goroutine just as it encodes one of
+// them.
 //
-// Most containers in a message are built for it, and a pause at a random read seldom hits the one that is not. So
-// the hooks sample what each line writes. A wrong guess only costs a pause, and is never reported.
+// Most containers in a message are built for that message alone, so pausing at a random read would seldom hit
+// a shared one. Instead we sample the writes of each line, and pause at a read of memory that another
+// goroutine wrote. A wrong guess only wastes a pause, and is never reported.
 
 package race
 
 import "runtime"
 
-// A correct program may send shared data too, such as a slice that only grows. So beyond a few pauses, the writes
-// of one line get only a fraction of all, and the rest is left to other places.
+// A correct program may also send shared data, such as an append-only slice. To keep one line from attracting
+// all pauses, each gets freePausesPerLine, plus one for every pausesPerExtraPause in the whole run.
 const (
 	freePausesPerLine   = 4
 	pausesPerExtraPause = 4
@@ -37,7 +39,7 @@ func (s *Site) sample(listAccesses func(*Site)) {
 	}
 }
 
-// The caller holds the guard.
+// rememberWrite stores the write as its line's latest sample. The caller must hold the guard.
 func rememberWrite(write access) {
 	goroutineID := runtime.GlomersCurrentGoroutine().ID
 	for _, sample := range sampledWrites {
@@ -50,8 +52,8 @@ func rememberWrite(write access) {
 	sampledWrites = append(sampledWrites, &sampledWrite{access: write, goroutineID: goroutineID})
 }
 
-// claimSuspicion reports whether the caller holds no mutex, and is about to read what another goroutine has
-// written. If so, it counts the pause that is to follow.
+// claimSuspicion reports whether the caller should be paused: it holds no mutex, and is about to read memory
+// that another goroutine wrote. If so, the pause is charged to the writing line.
 func claimSuspicion(reads []access) bool {
 	goroutineID := runtime.GlomersCurrentGoroutine().ID
 	for _, hold := range holds {

@@ -1,4 +1,5 @@
-// Records which object and key a statement accesses, under the rules of recording.go.
+// Records which objects and keys a statement accesses. Like recording.go, this code must not allocate or
+// block.
 
 package race
 
@@ -8,14 +9,15 @@ import (
 	"strconv"
 )
 
-// Field is a step from a struct to one of its fields. Any other step is a key or an index.
+// Field is a step of Access that selects a struct field by index. Any other step is a map key or a slice
+// index.
 type Field int
 
 // Unknown is the step for a key that a hook cannot evaluate.
 var Unknown any
 
-// Access follows the steps from root, and notes each object and key on the way. It uses reflection, so that it
-// cannot panic where the statement would not. See parseAccess in record/accesses.ts for the record.
+// Access follows the steps from root, and records each object and key on the way. It uses reflection, so that
+// it cannot panic on a nil pointer or a bad index. parseAccess in record/accesses.ts describes the record.
 func Access(file, line int, description string, root any, steps ...any) bool {
 	beginLineRecord("access", file, line)
 	addField(description)
@@ -35,7 +37,7 @@ func enterObject(value reflect.Value) reflect.Value {
 	if value.Kind() != reflect.Map && value.Kind() != reflect.Pointer {
 		return value
 	}
-	// An object on the stack is not shared, and its address is soon reused.
+	// Stop at an object on the stack, because it is not shared, and its address will soon be reused.
 	if value.IsNil() || runtime.GlomersIsOnStack(value.Pointer()) {
 		return reflect.Value{}
 	}
@@ -50,7 +52,8 @@ func enterObject(value reflect.Value) reflect.Value {
 // `&s.log`.
 func enterVariable(variable reflect.Value) reflect.Value {
 	if variable.Kind() == reflect.Struct {
-		// A struct has the address of its first field, so its size tells the two apart.
+		// A struct has the same address as its first field. Put its size in the upper bits to tell the two
+		// apart.
 		addAddress("#", variable.UnsafeAddr()+variable.Type().Size()<<32)
 	} else {
 		addAddress("@", variable.UnsafeAddr())

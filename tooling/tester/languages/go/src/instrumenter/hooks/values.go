@@ -1,4 +1,4 @@
-// Prints a value into a record, briefly, and under the rules of recording.go. So it cannot use fmt.
+// Formats values briefly for records. Like recording.go, this code must not allocate, so it cannot use fmt.
 
 package race
 
@@ -11,17 +11,17 @@ import (
 )
 
 const (
-	// No further element is begun once a value has this many bytes.
+	// Once a value's text is this long, we omit its remaining elements.
 	maxValueBytes = 120
 	maxTextBytes  = 100
 	maxValueDepth = 6
-	// The order of a map is random, so the first entries of a larger one would mislead.
+	// For a larger map, we print only the size. Map order is random, so a partial listing would mislead.
 	maxMapEntries = 12
 	// A longer list shows this many elements at each end.
 	listEndLength = 4
 )
 
-// The length of the record at which the current value must end.
+// valueLimit is the record length beyond which the current value is truncated.
 var valueLimit int
 
 func addValue(value any) {
@@ -40,7 +40,8 @@ func addValue(value any) {
 	}
 }
 
-// appendError prints the message that most errors store, or else the error's type and fields.
+// appendError prints an error without calling its Error method. It prints the message field that errors.New
+// and fmt.Errorf use, or else the error's type and fields.
 func appendError(err reflect.Value) {
 	err = reflect.Indirect(err)
 	if err.Kind() != reflect.Struct {
@@ -63,7 +64,8 @@ func appendAll(texts ...string) {
 	}
 }
 
-// appendText replaces control characters, which include the separator of fields.
+// appendText appends up to about maxBytes of text. It replaces control characters with spaces, because a tab
+// would start a new field.
 func appendText(text string, maxBytes int) {
 	for i := 0; i < len(text); i++ {
 		if i >= maxBytes && utf8.RuneStart(text[i]) {
@@ -157,7 +159,7 @@ func appendMap(entries reflect.Value, depth int) {
 		key, value := iterator.Key(), iterator.Value()
 		reflect.GlomersBorrowsEntries = false
 		appendValue(key, depth)
-		// The values of a set have no size.
+		// Print only the keys of a set such as map[int]struct{}.
 		if value.Type().Size() > 0 {
 			appendAll(":")
 			appendValue(value, depth)

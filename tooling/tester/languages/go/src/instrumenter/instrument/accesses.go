@@ -1,8 +1,10 @@
-// Lists the shared memory that a statement is certain to access, with no synchronization before the access.
+// Finds the shared memory that a statement is certain to access before it can synchronize. The race detector
+// in hooks/races.go compares these accesses.
 //
-// An access that is left out can only hide a race. But one that is listed although a call precedes it would
-// invent a race, because the call may take a lock. Go orders the calls of a statement from left to right, and
-// leaves open when variables are read. So in a statement with calls, only the first call's operands count.
+// An "event" is a function call or a channel receive: an operation that may synchronize. Omitting an access
+// can only hide a race. But listing an access that comes after an event could report a false race, because
+// the event may take a lock. Go evaluates a statement's calls from left to right, but does not specify when
+// it reads variables. So if a statement has events, we list only the operands of the first.
 
 package main
 
@@ -14,7 +16,7 @@ import (
 	"strings"
 )
 
-// accessList builds the body of the function that names a statement's accesses to the hooks.
+// accessList collects the hook calls that form the listAccesses argument of the hook At.
 type accessList struct {
 	file            *sourceFile
 	calls           []string
@@ -44,12 +46,13 @@ func (f *sourceFile) isUnevaluated(node ast.Node) bool {
 	if !ok {
 		return false
 	}
-	// With an operand whose type is a type parameter, these are no constants.
+	// Check the names too, because these calls are not constants if the operand's type is a type parameter.
 	name := f.builtinName(call)
 	return f.info.Types[call].Value != nil || name == "Sizeof" || name == "Alignof" || name == "Offsetof"
 }
 
-// builtinName also knows the functions of package unsafe.
+// builtinName returns the name of the built-in function that is called, or "". Package unsafe counts as built
+// in.
 func (f *sourceFile) builtinName(call *ast.CallExpr) string {
 	if name := findCalledName(call); name != nil {
 		if builtin, ok := f.info.Uses[name].(*types.Builtin); ok {
@@ -68,7 +71,7 @@ func findCalledName(call *ast.CallExpr) *ast.Ident {
 	return name
 }
 
-// findEvents returns the calls and receives in the expressions, each before those among its operands.
+// findEvents returns the calls and receives in the expressions, outermost first.
 func (f *sourceFile) findEvents(exprs ...ast.Expr) []ast.Expr {
 	var events []ast.Expr
 	for _, expr := range exprs {
@@ -136,7 +139,7 @@ func isShortCircuit(binary *ast.BinaryExpr) bool {
 	return binary.Op == token.LAND || binary.Op == token.LOR
 }
 
-// read lists the accesses of an expression without events whose value is used.
+// read lists the accesses that evaluating an expression makes. The expression must contain no event.
 func (l *accessList) read(expr ast.Expr) {
 	f := l.file
 	if typed := f.info.Types[expr]; typed.Value != nil || typed.IsType() || f.isUnevaluated(expr) {
@@ -179,7 +182,8 @@ func (l *accessList) readAll(exprs []ast.Expr) {
 	}
 }
 
-// readReceiver lists a pointer or an interface. Any other receiver may only have its address taken.
+// readReceiver lists the accesses to a method's receiver. Only a pointer or an interface is certain to be
+// read. For any other receiver, the call may just take its address.
 func (l *accessList) readReceiver(receiver ast.Expr) {
 	switch l.file.underlyingType(receiver).(type) {
 	case *types.Pointer, *types.Interface:
@@ -189,7 +193,8 @@ func (l *accessList) readReceiver(receiver ast.Expr) {
 	}
 }
 
-// readContainer lists the operand of an index, a slice or a selector. An array or a struct is not read whole.
+// readContainer lists the accesses to x in `x[i]`, `x[i:j]` or `x.f`. If x is an array or a struct, the
+// expression does not read all of it.
 func (l *accessList) readContainer(container ast.Expr) {
 	switch l.file.underlyingType(container).(type) {
 	case *types.Pointer, *types.Slice, *types.Map, *types.Basic:
@@ -216,8 +221,8 @@ func (l *accessList) readBuiltin(call *ast.CallExpr) {
 	}
 }
 
-// writeAppended lists the elements that append may overwrite. After `s.batch = s.batch[:0]`, those are the ones
-// of the previous batch, which another goroutine may still be sending.
+// writeAppended lists the elements that append may overwrite. After `s.batch = s.batch[:0]`, these belong to
+// the previous batch, which another goroutine may still be sending.
 func (l *accessList) writeAppended(call *ast.CallExpr) {
 	f := l.file
 	slice := call.Args[0]
@@ -239,8 +244,9 @@ func (f *sourceFile) quoteValueCount(call *ast.CallExpr, first int) string {
 	return fmt.Sprintf("%s.Len(%s)", hooksName, f.quote(call.Args[first]))
 }
 
-// isSharedSlice reports whether a slice, or the one that it is cut from, is stored in shared memory. Listing the
-// others would move each local slice to the heap, and put a hook into each loop that builds one.
+// isSharedSlice reports whether a slice, or the slice that it is cut from, is stored in shared memory. We
+// skip local slices, because listing them would move them to the heap, and add a hook to every loop that
+// builds one.
 func (f *sourceFile) isSharedSlice(slice ast.Expr) bool {
 	switch expr := unparen(slice).(type) {
 	case *ast.SliceExpr:
@@ -253,7 +259,7 @@ func (f *sourceFile) isSharedSlice(slice ast.Expr) bool {
 	return f.isShared(slice)
 }
 
-// locate lists the reads that finding the address of an expression takes.
+// locate lists the reads that are needed to compute an expression's address.
 func (l *accessList) locate(expr ast.Expr) {
 	switch expr := unparen(expr).(type) {
 	case *ast.Ident:
@@ -272,9 +278,9 @@ func (l *accessList) locate(expr ast.Expr) {
 	}
 }
 
-// access lists a "Read" or a "Write" of a variable, a field or an element, after the reads that locate it.
+// access lists a "Read" or "Write" of a variable, field or element, and the reads that compute its address.
 func (l *accessList) access(kind string, expr ast.Expr) {
-	// Of two conflicts between the same lines, the hooks report the first, so the write goes before the reads.
+	// List the access itself first, because the hooks report only the first conflict between two lines.
 	l.accessDirectly(kind, expr)
 	l.locate(expr)
 }
@@ -291,7 +297,8 @@ func (l *accessList) accessDirectly(kind string, expr ast.Expr) {
 func (l *accessList) accessMap(method string, expr ast.Expr) {
 	if isMap(l.file.underlyingType(expr)) {
 		l.add(method, "", expr)
-		// A map in a local variable is usually a message body, on which a pause would be wasted.
+		// Ignore a map in a local variable. It is usually a message body, so an extra pause there would be
+		// wasted.
 		_, isVariable := unparen(expr).(*ast.Ident)
 		if method != "ReadMap" && (!isVariable || l.file.isShared(unparen(expr))) {
 			l.writesSharedMap = true
@@ -317,7 +324,8 @@ func (l *accessList) addCall(call string) {
 	l.calls = append(l.calls, call)
 }
 
-// canQuote reports whether a hook can repeat the expression's text, which must not move the following lines.
+// canQuote reports whether we can copy the expression into a hook call. It must be repeatable, and fit on one
+// line, so that line numbers do not change.
 func (f *sourceFile) canQuote(expr ast.Expr) bool {
 	return !strings.Contains(f.quote(expr), "\n") && f.isRepeatable(expr)
 }
@@ -339,8 +347,8 @@ func (f *sourceFile) isRepeatable(expr ast.Expr) bool {
 	return isRepeatable
 }
 
-// isShared reports whether an expression has an address that another goroutine may know: it is a global or a
-// captured variable, or lies behind a pointer or a slice.
+// isShared reports whether another goroutine may reach the expression's memory. That is true of global and
+// captured variables, and of anything behind a pointer or a slice.
 func (f *sourceFile) isShared(expr ast.Expr) bool {
 	switch expr := unparen(expr).(type) {
 	case *ast.Ident:

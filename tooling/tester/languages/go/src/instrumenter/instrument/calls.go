@@ -1,4 +1,5 @@
-// Tells a recording where calls, goroutines and the ticks of a loop begin.
+// Finds the structure that the recorder needs to group lines: function entries, goroutine starts and worker
+// loops.
 
 package main
 
@@ -9,7 +10,8 @@ import (
 	"go/types"
 )
 
-// findEntries notes the first statement of each function. A function literal goes by the name of its variable.
+// findEntries finds the first statement of each function. A function literal is named after the variable that
+// it is assigned to.
 func (f *sourceFile) findEntries() {
 	f.entries = map[ast.Stmt]string{}
 	names := map[ast.Expr]string{}
@@ -43,7 +45,8 @@ func (f *sourceFile) addEntry(statement ast.Stmt, name string) {
 	}
 }
 
-// describeStructure returns the last field that parseStatement in record/process-recorder.ts reads.
+// describeStructure marks a function's first statement, or an iteration of an open loop. The result is the
+// last field that parseStatement in record/process-recorder.ts reads.
 func (f *sourceFile) describeStructure(statement ast.Stmt, action string) string {
 	if name, isEntry := f.entries[statement]; isEntry && action != "pass" {
 		return "func," + name
@@ -69,8 +72,9 @@ func (f *sourceFile) isOpenLoop(statement ast.Stmt) bool {
 	return false
 }
 
-// findWorkerState notes the variables that outlive a turn of a loop that receives from channels, and that the
-// loop changes. They pass data from one execution to the next, as shared variables do.
+// findWorkerState finds the state of worker loops, which are open loops that receive from a channel. Their
+// state is the variables that are declared before the loop, and changed in it. Like shared variables, these
+// carry data from one message to the next.
 func (f *sourceFile) findWorkerState() {
 	f.workerState = map[types.Object]bool{}
 	ast.Inspect(f.tree, func(node ast.Node) bool {
@@ -78,36 +82,54 @@ func (f *sourceFile) findWorkerState() {
 		if !ok || !f.isOpenLoop(loop) {
 			return true
 		}
-		_, receives := loop.(*ast.RangeStmt)
-		var changed []types.Object
-		ast.Inspect(loop, func(inner ast.Node) bool {
-			switch inner := inner.(type) {
-			case *ast.UnaryExpr:
-				receives = receives || inner.Op == token.ARROW
-			case ast.Stmt:
-				for _, update := range f.listUpdates(inner) {
-					target := update.target
-					for findBase(target) != nil {
-						target = findBase(target)
-					}
-					if name, ok := target.(*ast.Ident); ok && !f.isError(name) {
-						changed = append(changed, f.info.Uses[name])
-					}
-				}
-			}
-			return true
-		})
+		receives := receivesFromChannel(loop)
+		changed := f.listChangedVariables(loop)
 		for _, variable := range changed {
 			if receives && variable != nil && variable.Pos() < loop.Pos() && variable.Pkg() == f.pkg {
 				f.workerState[variable] = true
 			}
 		}
-		// The variables of an inner loop last for only one turn.
+		// Skip loops nested in a worker loop, because their variables last for only one of its iterations.
 		return !receives
 	})
 }
 
-// startsGoroutine covers `go`, and the Go method of a WaitGroup or an errgroup.
+// receivesFromChannel reports whether an open loop ranges over a channel, or contains a receive.
+func receivesFromChannel(loop ast.Stmt) bool {
+	_, receives := loop.(*ast.RangeStmt)
+	ast.Inspect(loop, func(node ast.Node) bool {
+		if unary, ok := node.(*ast.UnaryExpr); ok && unary.Op == token.ARROW {
+			receives = true
+		}
+		return true
+	})
+	return receives
+}
+
+// listChangedVariables returns the variables that the loop updates in whole or in part, except errors.
+func (f *sourceFile) listChangedVariables(loop ast.Stmt) []types.Object {
+	var changed []types.Object
+	ast.Inspect(loop, func(node ast.Node) bool {
+		statement, ok := node.(ast.Stmt)
+		if !ok {
+			return true
+		}
+		for _, update := range f.listUpdates(statement) {
+			target := update.target
+			for findBase(target) != nil {
+				target = findBase(target)
+			}
+			if name, ok := target.(*ast.Ident); ok && !f.isError(name) {
+				changed = append(changed, f.info.Uses[name])
+			}
+		}
+		return true
+	})
+	return changed
+}
+
+// startsGoroutine reports whether the statement is `go`, or calls the Go method of a WaitGroup or an
+// errgroup.
 func (f *sourceFile) startsGoroutine(statement ast.Stmt) bool {
 	switch s := statement.(type) {
 	case *ast.GoStmt:
@@ -115,7 +137,10 @@ func (f *sourceFile) startsGoroutine(statement ast.Stmt) bool {
 	case *ast.ExprStmt:
 		if call, ok := s.X.(*ast.CallExpr); ok {
 			callee := f.findCallee(call)
-			return callee != nil && callee.Name() == "Go" && (callee.Pkg().Name() == "sync" || callee.Pkg().Name() == "errgroup")
+			if callee == nil || callee.Name() != "Go" {
+				return false
+			}
+			return callee.Pkg().Name() == "sync" || callee.Pkg().Name() == "errgroup"
 		}
 	}
 	return false

@@ -1,7 +1,7 @@
-// Lists what the standard library's functions for maps and slices do to their arguments.
+// Lists the accesses that standard library functions make to their map and slice arguments.
 //
-// As in accesses.go, only certain accesses count. A search may stop at the first element, a sort changes nothing in
-// a sorted slice, and a callback may take a lock.
+// As in accesses.go, we list an access only if it is certain to happen. A search may stop at the first
+// element, a sort does not write to a sorted slice, and a callback may take a lock.
 
 package main
 
@@ -62,7 +62,7 @@ func (l *accessList) accessCollections(call *ast.CallExpr) {
 		l.accessMap("ChangeMap", args[0])
 		l.readCollection(args[1])
 	case "maps.Insert":
-		// Any other iterator may take a lock before it yields.
+		// Require a known iterator, because any other may take a lock before it yields.
 		if f.findIterated(args[1]) != nil {
 			l.accessMap("ChangeMap", args[0])
 			l.consumeIterator(args[1])

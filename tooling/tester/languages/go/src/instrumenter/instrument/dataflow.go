@@ -1,7 +1,8 @@
-// Tells a recording what a statement does, and which of the node's state it reads and writes. With that, the host
-// follows a value from a reply back to the handlers that stored it.
+// Describes a statement for the recorder: what it does, and which node state it reads and writes. The host
+// uses this to trace a value from a reply back to the handlers that stored it.
 //
-// State is known by its name: "total" is a global, a captured or a worker's variable, and ".total" a field of any struct.
+// State is identified by name. "total" is a global variable, a captured variable, or a worker loop's
+// variable. ".total" is a field of any struct.
 
 package main
 
@@ -45,7 +46,8 @@ func joinDistinct(names []string) string {
 	return strings.Join(distinct, ",")
 }
 
-// inspectHead visits a statement without the statements in it, which are recorded by themselves.
+// inspectHead visits a statement's header, such as the condition of an `if`. It skips nested statements,
+// which are recorded separately.
 func inspectHead(statement ast.Stmt, visit func(ast.Node)) {
 	end := statement.End()
 	switch s := statement.(type) {
@@ -95,7 +97,7 @@ func (f *sourceFile) listWrittenState(statement ast.Stmt) []string {
 	for _, update := range f.listUpdates(statement) {
 		_, isField := update.target.(*ast.SelectorExpr)
 		_, isAssignment := statement.(*ast.AssignStmt)
-		// The field of a local struct is no state, but a map in it may be.
+		// A field of a local struct is not node state, but a map that is stored in the field may be.
 		if !isField || !isAssignment || f.isShared(update.target) {
 			targets = append(targets, update.target)
 		}
@@ -161,7 +163,7 @@ func (f *sourceFile) chooseAction(statement ast.Stmt) string {
 	var computes, calls bool
 	inspectHead(statement, func(node ast.Node) {
 		computes = computes || f.isComputation(node)
-		calls = calls || f.isEvent(node) && !f.isPreparation(node)
+		calls = calls || f.isEvent(node) && !f.isIncidentalCall(node)
 	})
 	switch {
 	case computes:
@@ -208,8 +210,8 @@ func (f *sourceFile) isComputation(node ast.Node) bool {
 	return false
 }
 
-// isPreparation reports whether a call only changes the form of a value, or manages a context.
-func (f *sourceFile) isPreparation(node ast.Node) bool {
+// isIncidentalCall reports whether a call only encodes, decodes or formats a value, or manages a context.
+func (f *sourceFile) isIncidentalCall(node ast.Node) bool {
 	call, ok := node.(*ast.CallExpr)
 	if !ok {
 		return false

@@ -1,4 +1,8 @@
-// Wraps the receivers of Lock, Unlock and their relatives, and finds the mutexes that may change hands.
+// Wraps the receivers of Lock, Unlock and related methods, so that hooks/locks.go can track them.
+//
+// It also finds the mutexes that may be "handed over": locked by one goroutine, and unlocked by another. We
+// assume that of any mutex which a function unlocks without having locked it. The deadlock detector ignores
+// those.
 
 package main
 
@@ -26,10 +30,11 @@ var lockWrappers = map[string]string{
 	"(*sync.Cond).Wait":        "Cond",
 }
 
-// mutexClass stands for all mutexes in variables or fields of one name.
+// mutexClass groups mutexes by the name of their variable or field. The handover analysis treats a class as
+// one mutex.
 type mutexClass string
 
-// anyMutex is the class of a mutex behind a pointer or an interface, which may be another's alias.
+// anyMutex is the class of a mutex behind a pointer or an interface. Such a mutex may alias another.
 const anyMutex mutexClass = ""
 
 func classify(expr ast.Expr) mutexClass {
@@ -48,7 +53,8 @@ func (f *sourceFile) instrumentLocks() {
 
 // instrumentLocksIn handles one function. `locked` collects the receivers that it has locked so far.
 func (f *sourceFile) instrumentLocksIn(root ast.Node, locked map[string]bool) {
-	// The functions that this goroutine calls, as opposed to those that it passes on or starts with `go`.
+	// called is true for functions that this goroutine calls itself, and false for those that it passes on or
+	// starts with `go`.
 	called := map[ast.Expr]bool{}
 	started := map[*ast.CallExpr]bool{}
 	ast.Inspect(root, func(node ast.Node) bool {
@@ -90,7 +96,8 @@ func (f *sourceFile) instrumentLockMethod(selector *ast.SelectorExpr, isCalled b
 	wrapper := lockWrappers[method.FullName()]
 	receiver, isAccessible := f.resolveReceiver(selector, selection)
 	if wrapper == "" || !isAccessible || selection.Kind() == types.MethodExpr {
-		// The hooks cannot see this call, and behind an interface of the user's there may be any mutex.
+		// We cannot wrap this call. If it may unlock a mutex, assume a handover of any mutex that can be
+		// aliased.
 		if isUnlock && (wrapper != "" || types.IsInterface(selection.Recv())) {
 			f.tables.handedOver[anyMutex] = true
 		}
@@ -111,7 +118,8 @@ func (f *sourceFile) instrumentLockMethod(selector *ast.SelectorExpr, isCalled b
 	f.insertAfter(selector.X.End(), receiver.suffix+")")
 }
 
-// lockReceiver is the text around the operand of a method that makes it a pointer to the mutex itself.
+// lockReceiver holds the text to insert around a method's receiver, to turn it into a pointer to the mutex
+// itself.
 type lockReceiver struct {
 	prefix string
 	suffix string
@@ -135,7 +143,8 @@ func (f *sourceFile) resolveReceiver(
 			return receiver, false
 		}
 		field := structure.Field(index)
-		// The name may be unexported in another package, or hidden by a field nearer the surface.
+		// Give up if we cannot name the field here: it may be unexported in another package, or shadowed by
+		// an outer field.
 		if found, _, _ := types.LookupFieldOrMethod(t, true, f.pkg, field.Name()); found != field {
 			return receiver, false
 		}

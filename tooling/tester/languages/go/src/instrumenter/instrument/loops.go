@@ -1,5 +1,5 @@
-// Marks what an iteration of a loop does, so that the hooks can tell a loop that computes from one that polls.
-// hooks/polling.go has the rule.
+// Inserts the hooks that tell a loop which computes from a loop which polls. hooks/polling.go explains the
+// rule.
 
 package main
 
@@ -19,7 +19,7 @@ type watchedLoop struct {
 	exitOperands map[string]bool
 }
 
-// instrumentPolling covers all loops but those that count up to a bound.
+// instrumentPolling adds the polling hooks to a loop, unless the loop counts towards a bound.
 func (f *sourceFile) instrumentPolling(start token.Pos, statement *ast.ForStmt) {
 	if statement.Cond != nil && statement.Post != nil && f.isComparison(statement.Cond) {
 		return
@@ -28,7 +28,7 @@ func (f *sourceFile) instrumentPolling(start token.Pos, statement *ast.ForStmt) 
 	f.loops = append(f.loops, loop)
 	f.insertBefore(start, fmt.Sprintf("%s.EnterLoop(%d); ", hooksName, loop.site))
 	f.insertBefore(loop.Body.Lbrace+1, fmt.Sprintf("%s.Iterate(%d); ", hooksName, loop.site))
-	// No statement can precede the post statement, so its marks begin the body.
+	// Go allows nothing to be inserted before the post statement, so put its hooks at the start of the body.
 	f.markProgress(loop.Body.Lbrace+1, loop.Post)
 }
 
@@ -120,7 +120,7 @@ func (f *sourceFile) markProgress(at token.Pos, statement ast.Stmt) {
 			if at <= loop.Body.Lbrace || at > loop.Body.Rbrace {
 				continue
 			}
-			// A variable that the body declares does not outlast the iteration.
+			// Ignore a variable that is declared in the body, because it does not outlive the iteration.
 			if isVariable && f.info.Uses[name].Pos() > loop.Body.Lbrace && !f.isShared(name) {
 				continue
 			}
@@ -141,8 +141,9 @@ var observingPackages = map[string]bool{
 	"time": true,
 }
 
-// findMark returns the hook for an event, or "" if it calls the user's code, which has its own hooks.
-func (f *sourceFile) findMark(event ast.Expr) string {
+// chooseLoopHook returns the polling hook for a call or a receive: "Observe" or "Change". It returns "" for a
+// call to the user's code, which has its own hooks.
+func (f *sourceFile) chooseLoopHook(event ast.Expr) string {
 	call, isCall := event.(*ast.CallExpr)
 	if !isCall {
 		return "Observe"
@@ -152,7 +153,7 @@ func (f *sourceFile) findMark(event ast.Expr) string {
 		return ""
 	}
 	path := function.Pkg().Path()
-	// Nothing is known about a dependency, and `for n.ID() == "" {}` polls.
+	// Assume that any dependency may observe other goroutines. For example, `for n.ID() == "" {}` polls.
 	isDependency := strings.Contains(strings.Split(path, "/")[0], ".")
 	if isDependency || observingPackages[path] {
 		return "Observe"

@@ -19,7 +19,7 @@ import (
 )
 
 type request struct {
-	// The file, in the package at tablesImportPath, that is to hold the tables.
+	// Where to write the generated tables. The file belongs to the package at tablesImportPath.
 	TablesPath string
 	// The file with the export data of each package, by import path.
 	Exports  map[string]string

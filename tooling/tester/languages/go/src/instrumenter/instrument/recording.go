@@ -1,7 +1,8 @@
-// Inserts the calls that record a run: which lines ran, and their values. See hooks/recording.go.
+// Inserts the hook calls that record which lines run, and their values. See hooks/recording.go.
 //
-// They are in the same build as the other hooks, behind a flag, so that the second run repeats the first. No
-// operand is wrapped in a call, which could change the order of evaluation: a hook evaluates it once more.
+// The calls are always compiled in, behind a run-time flag, so that a recorded replay runs the same binary as
+// the original run. We never wrap an operand in a call, because that could change the order of evaluation. A
+// hook evaluates a copy of the expression instead.
 
 package main
 
@@ -24,7 +25,7 @@ const maxNameBytes = 60
 
 var errorType = types.Universe.Lookup("error").Type()
 
-// records builds the calls for one line. Each is an expression that is false.
+// records collects the recording hook calls for one line. Each call is an expression that evaluates to false.
 type records struct {
 	file      *sourceFile
 	statement ast.Stmt
@@ -76,8 +77,9 @@ func (f *sourceFile) storesAfterCall(statement ast.Stmt) bool {
 	return ok && len(f.findEvents(assignment.Rhs...)) > 0
 }
 
-// findChangedValue returns the map of `delete(m, k)`, `clear(m)` or `m[f()] = v`, whose entry cannot be shown,
-// or the target of `*list = v`.
+// findChangedValue returns the value to show for a write that is not a plain assignment, or nil. For
+// `delete(m, k)`, `clear(m)` and `m[f()] = v`, that is the whole map, because we cannot show the entry. For
+// `*list = v`, it is `*list`.
 func (f *sourceFile) findChangedValue(statement ast.Stmt) ast.Expr {
 	writes := f.listStateWrites(statement)
 	if len(writes) != 1 || f.storesAfterCall(statement) {
@@ -106,7 +108,8 @@ func (r *records) addAction(headEnd token.Pos, role, action string) {
 	r.add("Line", "%d, %q", r.file.line(headEnd), role+" "+r.file.describeFlow(r.statement, action))
 }
 
-// addValues leaves out the expressions that cannot be evaluated once more, or would say nothing.
+// addValues records the expressions' values. It skips those that are unsafe to evaluate twice, or
+// uninformative.
 func (r *records) addValues(exprs ...ast.Expr) {
 	f := r.file
 	for _, expr := range exprs {
@@ -118,7 +121,8 @@ func (r *records) addValues(exprs ...ast.Expr) {
 
 func (f *sourceFile) isWorthShowing(expr ast.Expr) bool {
 	typed := f.info.Types[expr]
-	// The type of a shifted constant depends on its context.
+	// Skip shifts, because a shifted constant's type depends on its context, and would change inside a hook
+	// call.
 	hasShift := strings.Contains(f.quote(expr), "<<") || strings.Contains(f.quote(expr), ">>")
 	if f.quote(expr) == "_" || typed.Value != nil || typed.IsNil() || typed.IsType() || hasShift {
 		return false
@@ -131,8 +135,8 @@ func (f *sourceFile) isWorthShowing(expr ast.Expr) bool {
 	return !strings.HasPrefix(name, "sync.") && !strings.HasPrefix(name, "context.") && name != "time.Time"
 }
 
-// addOperands adds what a condition compares. Only its first comparison is certain to be evaluated, so of the
-// others, it adds only variables.
+// addOperands records the operands of a condition. If an operand is not certain to be evaluated, as after &&,
+// it is recorded only if it is a plain variable, which cannot panic.
 func (r *records) addOperands(condition ast.Expr, isCertain bool) {
 	switch expr := unparen(condition).(type) {
 	case *ast.UnaryExpr:
@@ -159,7 +163,8 @@ func (f *sourceFile) isError(expr ast.Expr) bool {
 	return t != nil && types.Identical(t, errorType)
 }
 
-// recordStatement handles a statement of a list. `start` precedes its labels.
+// recordStatement inserts the recording hooks for one statement. start is the position before the statement's
+// labels.
 func (f *sourceFile) recordStatement(start token.Pos, statement ast.Stmt) {
 	before := f.newRecords(statement)
 	switch s := statement.(type) {
@@ -213,7 +218,8 @@ func (f *sourceFile) findQuotableCollection(expr ast.Expr) ast.Expr {
 	return expr
 }
 
-// addOldValue adds the state that a statement replaces. A call in the statement might yet make a pointer valid.
+// addOldValue records the value that a statement is about to overwrite. If the statement contains a call, it
+// records only plain variables, because a pointer in the target may not be valid until that call returns.
 func (r *records) addOldValue(statement ast.Stmt) {
 	f := r.file
 	if changed := f.findChangedValue(statement); changed != nil {
@@ -261,7 +267,7 @@ func (f *sourceFile) isLogging(expr ast.Expr) bool {
 	return path == "fmt" || path == "log" || path == "log/slog"
 }
 
-// addInputs adds what is known before a simple statement runs.
+// addInputs records the operands that are available before a simple statement runs.
 func (r *records) addInputs(statement ast.Stmt) {
 	var exprs []ast.Expr
 	switch s := statement.(type) {
@@ -290,7 +296,8 @@ func (r *records) addIf(statement *ast.IfStmt) {
 	r.addInputs(statement.Init)
 }
 
-// recordCondition notes the results of an `if` statement's first part, and the operands of its condition.
+// recordCondition records the results of an `if` statement's init statement, and the operands of its
+// condition.
 func (f *sourceFile) recordCondition(statement *ast.IfStmt) {
 	// The hooks return a plain bool, which cannot be combined with a named boolean type.
 	if _, isPlain := f.info.TypeOf(statement.Cond).(*types.Basic); !isPlain {
@@ -309,7 +316,8 @@ func (f *sourceFile) recordCondition(statement *ast.IfStmt) {
 	f.insertAfter(statement.Cond.End(), " || ("+skip.renderExpression()+")")
 }
 
-// recordIteration begins the body of a loop.
+// recordIteration inserts hooks at the start of a loop's body, to record the iteration and the loop
+// variables.
 func (f *sourceFile) recordIteration(loop ast.Stmt, body *ast.BlockStmt, variables ...ast.Expr) {
 	r := f.newRecords(loop)
 	r.addAction(body.Lbrace, roleNormal, "pass")
@@ -321,8 +329,9 @@ func (f *sourceFile) recordIteration(loop ast.Stmt, body *ast.BlockStmt, variabl
 	r.insertBefore(body.Lbrace + 1)
 }
 
-// recordResults follows a simple statement. An error that the statement drops gets a variable, in a new block
-// unless the statement declares variables anyway.
+// recordResults inserts hooks after a simple statement, to record what it assigned. If the statement discards
+// an error, we capture the error in a new variable. That needs a new block, unless the statement already
+// declares variables.
 func (f *sourceFile) recordResults(statement ast.Stmt) {
 	r := f.newRecords(statement)
 	dropped := fmt.Sprintf("%sDropped%d", hooksName, f.positions.Offset(statement.Pos()))
@@ -370,7 +379,7 @@ func (f *sourceFile) countResultsToError(expr ast.Expr) int {
 	if call, ok := expr.(*ast.CallExpr); !ok || !f.isEvent(call) {
 		return 0
 	}
-	// These make an error, and do not fail.
+	// These functions construct an error, so their result is not a failure.
 	if callee := f.findCallee(expr.(*ast.CallExpr)); callee != nil {
 		if callee.Pkg().Path() == "errors" || callee.FullName() == "fmt.Errorf" {
 			return 0
@@ -427,7 +436,7 @@ func (f *sourceFile) listStableTargets(assignment *ast.AssignStmt) []ast.Expr {
 	return targets
 }
 
-// addFilledArguments adds the x of each argument &x, which the call has probably changed.
+// addFilledArguments records x for each argument &x, because the call has probably changed it.
 func (r *records) addFilledArguments(expr ast.Expr) {
 	call, ok := expr.(*ast.CallExpr)
 	if !ok {

@@ -1,3 +1,6 @@
+// Defines sourceFile, which instruments a file by collecting text insertions and applying them all at the
+// end.
+
 package main
 
 import (
@@ -9,8 +12,8 @@ import (
 	"strings"
 )
 
-// Both standard packages are empty on WebAssembly. The tables change with every edit, so they have their own, and Go
-// can take the hooks from its cache.
+// We add our code to two standard packages that are empty on WebAssembly. The generated tables change with
+// every edit, so they get a separate package, which lets Go reuse its cached build of the hooks.
 const (
 	hooksImportPath  = "runtime/race"
 	tablesImportPath = "runtime/asan"

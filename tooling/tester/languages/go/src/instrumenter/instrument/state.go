@@ -1,4 +1,4 @@
-// Inserts the records that identify the state that a statement accesses, by object and key. See hooks/state.go.
+// Inserts the hooks that record which objects and keys a statement accesses. See hooks/state.go.
 
 package main
 
@@ -10,11 +10,12 @@ import (
 	"strings"
 )
 
-// goroutineScope replaces the package's name for a variable of which each goroutine has its own.
+// goroutineScope takes the place of the package name for a variable that is private to each goroutine.
 const goroutineScope = "go"
 
-// statePath leads from a variable to the state. For `cache.byKey[k]` with a global struct, the labels name the
-// variable and its field, the root is `cache.byKey`, and the only step is `k`.
+// statePath describes how an expression reaches state from a variable. Take `cache.byKey[k]`, where cache is
+// a global struct. The labels are the package, "cache" and ".byKey". The root is `cache.byKey`, and the only
+// step is `k`.
 type statePath struct {
 	// Empty for a local variable.
 	labels []string
@@ -25,7 +26,7 @@ type statePath struct {
 	isIndirect bool
 }
 
-// stateWrite has one of ACCESS_KINDS in host/src/record/drafts.ts.
+// stateWrite is a write to state. Its kind is one of ACCESS_KINDS in host/src/record/drafts.ts.
 type stateWrite struct {
 	kind   string
 	target ast.Expr
@@ -52,7 +53,7 @@ func (f *sourceFile) listStateWrites(statement ast.Stmt) []stateWrite {
 				writes = append(writes, stateWrite{"assign", &ast.IndexExpr{X: node.Args[0], Index: node.Args[1]}})
 			case f.builtinName(node) == "clear":
 				writes = append(writes, stateWrite{"clear", node.Args[0]})
-			case container != nil && strings.HasPrefix(f.findCallee(node).Name(), "Store") && f.findCallee(node).Pkg().Name() == "atomic":
+			case container != nil && isAtomicStore(f.findCallee(node)):
 				writes = append(writes, stateWrite{"assign", container})
 			case container != nil:
 				writes = append(writes, stateWrite{"change", container})
@@ -60,6 +61,10 @@ func (f *sourceFile) listStateWrites(statement ast.Stmt) []stateWrite {
 		}
 	})
 	return writes
+}
+
+func isAtomicStore(callee *types.Func) bool {
+	return callee.Pkg().Name() == "atomic" && strings.HasPrefix(callee.Name(), "Store")
 }
 
 func (r *records) addWrites() {
@@ -70,7 +75,8 @@ func (r *records) addWrites() {
 	}
 }
 
-// addReads adds the longest paths in the statement's head, except those that it only writes.
+// addReads records the state that the statement's header reads. For `a.b.c`, it records only the whole path,
+// and not `a.b`. It skips the targets of writes.
 func (r *records) addReads() {
 	covered := map[ast.Node]bool{}
 	cover := func(expr ast.Expr) {
@@ -99,7 +105,8 @@ func (r *records) addReads() {
 	})
 }
 
-// holdsData excludes locks, and pointers, whose methods record their own accesses.
+// holdsData reports whether the expression is plain data or an atomic value. Locks and pointers are not data:
+// a pointer's methods record their own accesses.
 func (f *sourceFile) holdsData(expr ast.Expr) bool {
 	switch f.underlyingType(expr).(type) {
 	case *types.Basic, *types.Map, *types.Slice:
@@ -199,7 +206,8 @@ func (r *records) declares(name string) bool {
 	return isDeclared
 }
 
-// renderKey renders a key only if evaluating it cannot panic, unless the statement itself would.
+// renderKey returns the hook's argument for a map key or an index. It returns Unknown if evaluating the key
+// early could cause a panic that the statement itself would not.
 func (r *records) renderKey(key ast.Expr) string {
 	f := r.file
 	_, isBasic := f.underlyingType(key).(*types.Basic)
@@ -225,14 +233,20 @@ func (r *records) addAccess(kind string, path *statePath) {
 	_, isSlice := rootType.(*types.Slice)
 	isObject := isPointer(rootType) || isMap(rootType)
 	isRebinding := len(path.steps) == 0 && !path.isIndirect && (kind == "assign" || kind == "refer")
-	if len(path.labels) == 0 && (!isObject || isRebinding) || !f.canQuote(path.root) || f.pkg.Name() == "maelstrom" {
+	isLocal := len(path.labels) == 0
+	// A local variable leads to shared state only through a pointer or a map.
+	if isLocal && (!isObject || isRebinding) {
 		return
 	}
-	// A decoded message is no state, and every hook adds to the time of a build.
-	if len(path.labels) == 0 && strings.ReplaceAll(rootType.String(), "interface{}", "any") == "map[string]any" {
+	if !f.canQuote(path.root) || f.pkg.Name() == "maelstrom" {
 		return
 	}
-	// Passing a large value would allocate, and only these types lead any further.
+	// Skip a local map[string]any. It is usually a decoded message and not state, and every hook slows down
+	// the build.
+	if isLocal && strings.ReplaceAll(rootType.String(), "interface{}", "any") == "map[string]any" {
+		return
+	}
+	// Pass the root only if the hook can follow it. Passing any other value could allocate.
 	root := "0"
 	if isObject || isSlice {
 		root = f.quote(path.root)

@@ -36,7 +36,7 @@ func (f *sourceFile) instrument() {
 		}
 		return true
 	})
-	// These insertions are the innermost, so they come last.
+	// Wrap the locks last, because their insertions are the innermost.
 	f.instrumentLocks()
 }
 
@@ -53,27 +53,29 @@ func forbidsHooks(function *ast.FuncDecl) bool {
 	return false
 }
 
-// point describes what follows, or precedes, a place at which a goroutine can be preempted.
+// point is a preemption point. It describes the code that is adjacent to the point, which determines the
+// hooks to insert.
 type point struct {
 	accessList
 	hasEvent bool
 	mayBlock bool
-	// The hook that tells the loops around it what the events do, if any. See findMark.
-	mark string
+	// The polling hook for the point's events, if any. See chooseLoopHook.
+	loopHook string
 }
 
 func (f *sourceFile) newPoint() *point {
 	return &point{accessList: accessList{file: f}}
 }
 
-// noteEvents returns whether the expressions have any.
+// noteEvents updates the point for the calls and receives in the expressions, and reports whether there are
+// any.
 func (p *point) noteEvents(exprs ...ast.Expr) bool {
 	events := p.file.findEvents(exprs...)
 	for _, event := range events {
 		p.hasEvent = true
 		p.mayBlock = p.mayBlock || p.file.mayBlock(event)
-		if mark := p.file.findMark(event); mark != "" && p.mark != "Observe" {
-			p.mark = mark
+		if loopHook := p.file.chooseLoopHook(event); loopHook != "" && p.loopHook != "Observe" {
+			p.loopHook = loopHook
 		}
 	}
 	return len(events) > 0
@@ -87,10 +89,11 @@ func (p *point) addExpressions(exprs ...ast.Expr) {
 func (p *point) addChannelOperation() {
 	p.hasEvent = true
 	p.mayBlock = true
-	p.mark = "Observe"
+	p.loopHook = "Observe"
 }
 
-// mayBlock reports whether an event can block outside of instrumented code. It only saves calls of Step.
+// mayBlock reports whether an event can block in uninstrumented code. It is an optimization that avoids
+// needless calls to Step.
 func (f *sourceFile) mayBlock(event ast.Expr) bool {
 	call, ok := event.(*ast.CallExpr)
 	if !ok {
@@ -126,8 +129,8 @@ func (p *point) renderCalls(pos token.Pos) []string {
 		}
 		hooks = append(hooks, fmt.Sprintf("%s && %s.At(%d, %s)", condition, hooksName, site, listAccesses))
 	}
-	if p.mark != "" {
-		hooks = append(hooks, hooksName+"."+p.mark+"()")
+	if p.loopHook != "" {
+		hooks = append(hooks, hooksName+"."+p.loopHook+"()")
 	}
 	if p.mayBlock {
 		hooks = append(hooks, hooksName+".Step()")
@@ -152,7 +155,7 @@ func (f *sourceFile) insertPoint(at token.Pos, p *point, statement ast.Node) {
 
 func (f *sourceFile) instrumentList(statements []ast.Stmt) {
 	for _, outer := range statements {
-		// Hooks go before any labels, which must stay attached to their loops.
+		// Insert hooks before any labels, because a label must stay attached to its loop.
 		statement := outer
 		for labeled, ok := statement.(*ast.LabeledStmt); ok; labeled, ok = statement.(*ast.LabeledStmt) {
 			statement = labeled.Stmt
@@ -173,7 +176,8 @@ func (f *sourceFile) instrumentList(statements []ast.Stmt) {
 	}
 }
 
-// describeStart describes what a statement does first, in the scope around it.
+// describeStart returns the preemption point before a statement. It covers only what the statement evaluates
+// first, because the hook runs in the enclosing scope.
 func (f *sourceFile) describeStart(statement ast.Stmt) *point {
 	p := f.newPoint()
 	switch s := statement.(type) {
@@ -186,7 +190,8 @@ func (f *sourceFile) describeStart(statement ast.Stmt) *point {
 	case *ast.AssignStmt:
 		p.addAssignment(f.listTargets(s), s.Rhs)
 	case *ast.DeclStmt:
-		// A later specification of a group may refer to an earlier one, which is not in scope yet.
+		// Use only the first spec of a group. A later spec may refer to an earlier one, which is not in scope
+		// at the hook.
 		if specs := s.Decl.(*ast.GenDecl).Specs; len(specs) > 0 {
 			if first, ok := specs[0].(*ast.ValueSpec); ok {
 				p.addExpressions(first.Values...)
@@ -221,7 +226,7 @@ func (f *sourceFile) describeStart(statement ast.Stmt) *point {
 	return p
 }
 
-// listTargets leaves out the variables that the assignment declares.
+// listTargets returns an assignment's targets, without the variables that it declares.
 func (f *sourceFile) listTargets(assignment *ast.AssignStmt) []ast.Expr {
 	var targets []ast.Expr
 	for _, target := range assignment.Lhs {
@@ -260,7 +265,8 @@ func (p *point) addRange(loop *ast.RangeStmt) {
 	}
 }
 
-// instrumentWriteAfterCall covers `s.x = f()`. The write follows the call, so its hook follows the statement.
+// instrumentWriteAfterCall handles `s.x = f()`. The write happens after the call, so its hook goes after the
+// statement.
 func (f *sourceFile) instrumentWriteAfterCall(assignment *ast.AssignStmt) {
 	if assignment.Tok == token.DEFINE || len(f.findEvents(assignment.Rhs...)) == 0 {
 		return
@@ -304,7 +310,7 @@ func (f *sourceFile) keepsAddress(target ast.Expr, assignment *ast.AssignStmt) b
 func (f *sourceFile) instrumentIf(statement *ast.IfStmt) {
 	f.recordCondition(statement)
 	f.instrumentCondition(statement.Cond)
-	// No statement can precede the `if` of an `else if`, so that gets a block of its own.
+	// Turn `else if` into `else { if }`, so that we can insert hooks before the `if`.
 	if next, ok := statement.Else.(*ast.IfStmt); ok {
 		f.insertBefore(next.Pos(), "{ "+f.describeStart(next).renderStatement(next.Pos()))
 		f.insertAfter(next.End(), " }")
@@ -342,8 +348,11 @@ func (f *sourceFile) instrumentCondition(condition ast.Expr) {
 	}
 }
 
-// Before Go 1.22 all iterations share a loop's variables, so the loop races with a goroutine that captures them.
-// The hook for the loop's write begins the body. From 1.22 on, each iteration has a new address, and no race.
+// instrumentFor instruments a three-clause loop.
+//
+// Before Go 1.22, all iterations share the loop's variables, so the increment races with a goroutine that
+// captures them. We report that write at the start of the body. Since Go 1.22, each iteration's variable has
+// a new address, so the same hook finds no race.
 func (f *sourceFile) instrumentFor(loop *ast.ForStmt) {
 	if init, ok := loop.Init.(*ast.AssignStmt); ok {
 		f.recordIteration(loop, loop.Body, init.Lhs...)

@@ -1,3 +1,5 @@
+// Generates the tables of source files and sites that are compiled into the program for the hooks.
+
 package main
 
 import (

@@ -56,17 +56,19 @@ func (r GlomersGoroutine) ContextAddress() uintptr {
 	return uintptr(unsafe.Pointer(&(*g)(r.Descriptor).sched))
 }
 
-// The thread's state, which includes its random number generators, whatever their fields are called.
+// glomersThreadState is a raw copy of the runtime's thread struct, which contains its random number
+// generators. We copy all of it, because the fields' names differ between Go releases.
 type glomersThreadState [unsafe.Sizeof(m{})]byte
 
 var glomersFrozenState glomersThreadState
 
-// GlomersFreeze keeps the goroutine running until GlomersThaw. In between, it must not block.
+// GlomersFreeze saves the thread's state, and disables preemption until GlomersThaw. The caller must not
+// block in between.
 func GlomersFreeze() {
 	glomersFrozenState = *(*glomersThreadState)(unsafe.Pointer(acquirem()))
 }
 
-// GlomersThaw takes back the random numbers that have been drawn since GlomersFreeze.
+// GlomersThaw restores the thread's state, which undoes any random draws since GlomersFreeze.
 func GlomersThaw() {
 	mp := getg().m
 	*(*glomersThreadState)(unsafe.Pointer(mp)) = glomersFrozenState

@@ -1,4 +1,5 @@
-// Inserts the records from which the host learns that a type assertion failed, or that JSON dropped a field.
+// Inserts the hooks that reveal two silent failures: a type assertion that does not match, and a field that
+// json.Unmarshal drops.
 
 package main
 
@@ -11,13 +12,13 @@ import (
 	"strings"
 )
 
-// Types may be recursive.
+// maxShapeDepth bounds describeShape, because types may be recursive.
 const maxShapeDepth = 4
 
-// addAssertion tests an operand against the expected types, before the statement does.
+// addAssertion adds a hook that tests the operand against the expected types, before the statement runs.
 func (r *records) addAssertion(operand ast.Expr, expected []ast.Expr) {
 	f := r.file
-	// Testing for a kind of error is meant to fail.
+	// Skip errors, because a test for a particular error type is expected to fail at times.
 	if !f.canQuote(operand) || f.isError(operand) {
 		return
 	}
@@ -29,6 +30,7 @@ func (r *records) addAssertion(operand ast.Expr, expected []ast.Expr) {
 		names = append(names, f.quote(t))
 	}
 	text := f.quote(operand)
+	// Write true and false as comparisons, because the user's code may shadow those names.
 	hasMatched := fmt.Sprintf(
 		"func() %s.Bool { switch (%s).(type) { case %s: return 0 == 0 }; return 0 != 0 }()",
 		hooksName, text, strings.Join(names, ", "),
@@ -52,7 +54,7 @@ func (r *records) addTypeSwitch(statement *ast.TypeSwitchStmt) {
 	}
 }
 
-// addDecoding covers a call of json.Unmarshal whose target is a struct.
+// addDecoding adds a hook for a call to json.Unmarshal whose target is a struct.
 func (r *records) addDecoding(expr ast.Expr) {
 	f := r.file
 	call, ok := expr.(*ast.CallExpr)
@@ -63,14 +65,15 @@ func (r *records) addDecoding(expr ast.Expr) {
 		return
 	}
 	if target := describeShape(f.info.TypeOf(call.Args[1]), 0); target != nil {
-		// A map of maps always has an encoding.
+		// Ignore the error, because a map of maps can always be encoded.
 		encoded, _ := json.Marshal(target)
 		r.add("Decoding", "%q, %s", encoded, f.quote(call.Args[0]))
 	}
 }
 
-// shape maps the JSON names of a struct's fields, in lower case, to their own shapes. An unexported field has
-// its name after a space, which no input matches. A list has the shape of its elements, and all else has none.
+// shape describes the JSON that a type accepts. For a struct, it maps each field's lower-case JSON name to
+// that field's shape. An unexported field's name gets a leading space, so that no input matches it. A slice
+// has the shape of its elements. Any other type has a nil shape.
 type shape map[string]shape
 
 func describeShape(t types.Type, depth int) shape {
@@ -96,7 +99,7 @@ func describeFields(structure *types.Struct, depth int) shape {
 		inner := describeShape(field.Type(), depth+1)
 		switch {
 		case field.Embedded() && name == "":
-			// Without its fields, nothing is known about the struct.
+			// Give up on the whole struct if we cannot tell which fields an embedded type adds.
 			if inner == nil {
 				return nil
 			}
