@@ -1,3 +1,4 @@
+/** Turns the result of a Cargo build into the `RustProgram` that a worker loads. */
 import { readFileSync, realpathSync } from "node:fs";
 import { dirname } from "node:path";
 import { readSources } from "@gossip-glomers/host/files/read-sources";

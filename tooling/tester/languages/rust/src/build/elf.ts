@@ -8,6 +8,11 @@ const EM_X86_64 = 62;
 const PT_INTERP = 3;
 const SHT_SYMTAB = 2;
 
+/** The byte offsets of the fields that we read, under their names in the ABI. */
+const FILE_HEADER = { e_machine: 18, e_phoff: 32, e_shoff: 40, e_phentsize: 54, e_shentsize: 58 };
+const SECTION_HEADER = { sh_type: 4, sh_offset: 24, sh_size: 32, sh_link: 40 };
+const PROGRAM_HEADER = { p_type: 0, p_offset: 8, p_filesz: 32 };
+
 interface Section {
   readonly type: number;
   readonly bytes: Buffer;
@@ -16,7 +21,10 @@ interface Section {
 }
 
 export function isElfForX86(file: Buffer): boolean {
-  return file.toString("latin1", 0, MAGIC.length) === MAGIC && file.readUInt16LE(18) === EM_X86_64;
+  return (
+    file.toString("latin1", 0, MAGIC.length) === MAGIC &&
+    file.readUInt16LE(FILE_HEADER.e_machine) === EM_X86_64
+  );
 }
 
 export class Elf {
@@ -26,10 +34,14 @@ export class Elf {
 
   constructor(file: Buffer) {
     this.#file = file;
-    const sections: readonly Section[] = this.#listHeaders(40, 58).map((header) => ({
-      type: header.readUInt32LE(4),
-      bytes: this.#slice(readAddress(header, 24), readAddress(header, 32)),
-      link: header.readUInt32LE(40),
+    const headers = this.#listHeaders(FILE_HEADER.e_shoff, FILE_HEADER.e_shentsize);
+    const sections: readonly Section[] = headers.map((header) => ({
+      type: header.readUInt32LE(SECTION_HEADER.sh_type),
+      bytes: this.#slice(
+        readAddress(header, SECTION_HEADER.sh_offset),
+        readAddress(header, SECTION_HEADER.sh_size),
+      ),
+      link: header.readUInt32LE(SECTION_HEADER.sh_link),
     }));
     const table = sections.find(({ type }) => type === SHT_SYMTAB);
     this.#names = (table && sections[table.link]?.bytes) ?? Buffer.alloc(0);
@@ -37,9 +49,12 @@ export class Elf {
 
   /** The path of the dynamic loader, or null for a static executable. */
   get interpreter(): string | null {
-    const header = this.#listHeaders(32, 54).find((segment) => segment.readUInt32LE(0) === PT_INTERP);
+    const headers = this.#listHeaders(FILE_HEADER.e_phoff, FILE_HEADER.e_phentsize);
+    const header = headers.find((segment) => segment.readUInt32LE(PROGRAM_HEADER.p_type) === PT_INTERP);
     if (header === undefined) return null;
-    return this.#slice(readAddress(header, 8), readAddress(header, 32) - 1).toString();
+    // Omit the terminating zero byte.
+    const length = readAddress(header, PROGRAM_HEADER.p_filesz) - 1;
+    return this.#slice(readAddress(header, PROGRAM_HEADER.p_offset), length).toString();
   }
 
   /** Whether the name of any symbol contains this text. */

@@ -1,3 +1,4 @@
+/** Runs `cargo build`, and finds the executable in its JSON output. */
 import { OptionError } from "@gossip-glomers/engine";
 import type { Build } from "@gossip-glomers/host/build/launch";
 import { type BuildControls, runBuild } from "@gossip-glomers/host/build/run-build";

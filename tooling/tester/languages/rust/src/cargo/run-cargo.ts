@@ -55,7 +55,7 @@ export async function buildCargoProcess(
   const isSupported = (await findToolchainNeed(binary)) === null;
   // Ignore a failure here. The normal build below either succeeds or reports the error.
   const virtualBuild = isSupported ? await runVirtualBuild(binary, null, controls).catch(() => null) : null;
-  if (virtualBuild !== null && !dependsOnItsPlace(virtualBuild))
+  if (virtualBuild !== null && !dependsOnLocation(virtualBuild))
     return { file: virtualBuild.executable, build: formatBuild(planVirtualBuild(binary, directory)) };
   const { build } = planProcessLaunch(binary, directory);
   return { file: await runCargo(binary, build, controls), build: formatBuild(build) };
@@ -85,7 +85,7 @@ async function runVirtualBuild(
  * Whether the program may break if its executable moves. A program may locate project files through
  * `current_exe`, because a node's working directory does not contain them.
  */
-function dependsOnItsPlace({ sourcePaths }: RustBuild): boolean {
+function dependsOnLocation({ sourcePaths }: RustBuild): boolean {
   return sourcePaths.some((path) => readFileSync(path, "utf8").includes("current_exe"));
 }
 

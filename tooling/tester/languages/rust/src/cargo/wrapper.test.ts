@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { findOwnersWrapper } from "./wrapper.ts";
+import { findUserWrapper } from "./wrapper.ts";
 
 const configure = (wrapper: string): string => `[build]\nrustc-workspace-wrapper = "${wrapper}"`;
 
@@ -13,9 +13,9 @@ it("takes the owner's wrapper from a variable, the nearest configuration or Carg
   });
   const member = join(root, "project/member");
   const env = { CARGO_HOME: join(root, "home") };
-  expect(findOwnersWrapper(member, { ...env, RUSTC_WORKSPACE_WRAPPER: "named" })).toBe("named");
-  expect(findOwnersWrapper(member, { ...env, RUSTC_WORKSPACE_WRAPPER: "" })).toBe("");
-  expect(findOwnersWrapper(member, env)).toBe(join(root, "project/tools/wrap"));
-  expect(findOwnersWrapper(root, env)).toBe("from-home");
-  expect(findOwnersWrapper(root, { CARGO_HOME: root })).toBe("");
+  expect(findUserWrapper(member, { ...env, RUSTC_WORKSPACE_WRAPPER: "named" })).toBe("named");
+  expect(findUserWrapper(member, { ...env, RUSTC_WORKSPACE_WRAPPER: "" })).toBe("");
+  expect(findUserWrapper(member, env)).toBe(join(root, "project/tools/wrap"));
+  expect(findUserWrapper(root, env)).toBe("from-home");
+  expect(findUserWrapper(root, { CARGO_HOME: root })).toBe("");
 });

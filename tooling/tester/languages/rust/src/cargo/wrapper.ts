@@ -24,8 +24,8 @@ export function writeWrapper(
   flags: readonly string[],
   env: NodeJS.ProcessEnv,
 ): string {
-  const owners = findOwnersWrapper(binary.folder, env);
-  const words = [...(owners === "" ? [] : [quote(owners)]), '"$@"', ...flags.map(quote)];
+  const userWrapper = findUserWrapper(binary.folder, env);
+  const words = [...(userWrapper === "" ? [] : [quote(userWrapper)]), '"$@"', ...flags.map(quote)];
   // Use bash, because dash drops variables with a hyphen or dot in their name, which `env!` may read.
   const script = `#!/usr/bin/env bash\nexec ${words.join(" ")}\n`;
   const key = hash("sha256", script).slice(0, 12);
@@ -38,7 +38,7 @@ export function writeWrapper(
  * Returns the user's workspace wrapper, or "" if none is set. The lookup follows "Configuration" in The Cargo
  * Book. We ignore `RUSTC_WRAPPER` (such as sccache), because Cargo applies it in addition to our wrapper.
  */
-export function findOwnersWrapper(folder: string, env: NodeJS.ProcessEnv): string {
+export function findUserWrapper(folder: string, env: NodeJS.ProcessEnv): string {
   const variable = env.RUSTC_WORKSPACE_WRAPPER ?? env.CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER;
   if (variable !== undefined) return resolveProgram(folder, variable);
   const home = env.CARGO_HOME ?? join(homedir(), ".cargo");

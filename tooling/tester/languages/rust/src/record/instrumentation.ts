@@ -1,22 +1,22 @@
 /**
  * Dispatches each effect that an instrumented Rust node reports to its handler in the simulator:
  *
- *     stack ID OFFSETS             names a stack: its return addresses in the executable, innermost first
+ *     stack ID OFFSETS             defines a stack: its return addresses in the executable, innermost first
  *     out BYTES [STACK]            has a stack only when replaying a failure, and only if it begins a line
  *     unsupported ACTION STACK     `divergence` has the same form
  *     ran THREAD                   the effects that follow are this thread's
- *     read                         it has read from stdin
- *     pause MS, resume STACK       it is preempted; it goes on
- *     spun CALLS                   it is slowed down again, after this many calls of the shim
- *     inspecting, inspected        between these, the run is over, and each thread reports:
- *     blocked STACK TIMED          where it waits, and 1 if it has a deadline
+ *     read                         the thread has read from stdin
+ *     pause MS, resume STACK       the thread is preempted; the thread resumes
+ *     spun CALLS                   a spinning thread naps again, after this many calls to the shim
+ *     inspecting, inspected        these enclose one `blocked` for each thread, at the end of the run
+ *     blocked STACK TIMED          where the thread waits; TIMED is 1 if the wait has a deadline
  *
  * A recording has these too:
  *
  *     ask OFFSET                   asks whether the basic block at this offset is user code (byte 1 if so)
  *     blocks OFFSETS               the thread has begun these blocks
- *     stops STACK                  it is about to wait or to be paused
- *     started THREAD               it has started another
+ *     stops STACK                  the thread is about to block or be paused
+ *     started THREAD               the thread has started another thread
  *     timer                        a timer is due in this turn
  */
 
@@ -40,8 +40,8 @@ import { findBlockedThreads, type Waiter } from "./waits.ts";
 const SITE_COUNT = 300;
 
 /**
- * About this many calls of the shim take as long as one step, in which the simulator wakes a node. The budget's
- * `timersPerSecond` can then limit a spinning thread too.
+ * We count this many calls to the shim as one simulator step, because they take about as long. The budget's
+ * `timersPerSecond` then limits a spinning thread too.
  */
 const CALLS_PER_STEP = 128;
 

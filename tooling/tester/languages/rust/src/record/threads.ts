@@ -69,7 +69,7 @@ export class Threads {
   #running = createThread();
   #reader: Thread | null = null;
   #pause: Pause | null = null;
-  /** What has happened in this turn so far. */
+  /** The read of stdin in this turn, and the paused thread that resumed in it, if any. */
   #read: Read | null = null;
   #resumed: Thread | null = null;
 
@@ -138,6 +138,7 @@ export class Threads {
     };
   }
 
+  /** Notes that a thread ran after a read of stdin, and so is handling the messages of that read. */
   #serve(thread: Thread, { start, end, hasReply }: Read): void {
     if (thread.servedUpTo === end) return;
     const messages = this.#inputs.slice(start, end);

@@ -27,11 +27,16 @@ export type TokenTree = Token | Group;
 
 const TOKEN = new RegExp(
   [
+    // A line comment, or the start of a block comment
     /\/\/.*|\/\*/,
+    // A raw string
     /[bc]?r(?<hashes>#*)"(?<raw>[\s\S]*?)"\k<hashes>/,
+    // An ordinary string
     /[bc]?"(?<quoted>(?:[^"\\]|\\[\s\S])*)"/,
+    // A character
     /b?'(?:[^'\\]|\\.[^']*)'/u,
     /(?<name>[\p{L}_][\p{L}\p{N}_]*)/u,
+    // A number, an operator or a punctuation mark
     /\d\w*|::|=>|\|\||[-+*/%^&|!<>=.]=|\S/,
   ]
     .map(({ source }) => source)

@@ -1,4 +1,4 @@
-//! Sets the cores of the simulator's thread and of the nodes, as `host/src/process/shared-core.ts` asks.
+//! Pins the simulator's thread and the nodes to one CPU core, at the request of `host/src/process/shared-core.ts`.
 
 use std::fs;
 
@@ -8,8 +8,9 @@ use crate::protocol::Placement;
 /// The index of `processor` among the fields after the thread's name, in proc_pid_stat(5).
 const PROCESSOR_FIELD: usize = 36;
 
-/// This only saves time, so it may fail: a sandbox may forbid it, or a thread may just have ended.
-pub fn place(placement: &Placement) {
+/// Pins the threads to the simulator's current core, or unpins them. Errors are ignored, because pinning is only an
+/// optimization. A sandbox may forbid it, or a thread may just have exited.
+pub fn apply(placement: &Placement) {
     let Some(cores) = choose_cores(placement) else { return };
     let node_threads = placement.node_pids.iter().flat_map(|&pid| list_threads(pid));
     for thread in node_threads.chain([placement.simulator_thread]) {
@@ -19,7 +20,7 @@ pub fn place(placement: &Placement) {
 
 fn choose_cores(&Placement { is_pinned, simulator_pid, simulator_thread, .. }: &Placement) -> Option<CoreSet> {
     if !is_pinned {
-        // The simulator's main thread is never pinned, so it has the cores to restore.
+        // The simulator's main thread is never pinned, so copy its affinity.
         return kernel::get_affinity(simulator_pid).ok();
     }
     let stat = fs::read_to_string(format!("/proc/{simulator_pid}/task/{simulator_thread}/stat")).ok()?;

@@ -1,4 +1,5 @@
-//! The right to run. Each thread sleeps on its own `Baton` until another thread gives it that right.
+//! A binary semaphore that lets only one thread run at a time. Each thread has its own `Baton`, and blocks in `take`
+//! until the previously running thread calls `give`.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 

@@ -6,7 +6,8 @@ use crate::protocol::{parse_head, Request};
 pub const REQUESTS_FD: i32 = 3;
 const REPLIES_FD: i32 = 4;
 
-/// Waits for a request, and returns it with its payload. No other request can follow before this one's reply.
+/// Waits for a request, and returns it with its payload. We cannot read too far, because the simulator sends no
+/// further request before we reply.
 pub fn receive() -> (Request, Vec<u8>) {
     let mut bytes = Vec::new();
     let head_length = loop {

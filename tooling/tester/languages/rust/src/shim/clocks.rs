@@ -1,4 +1,4 @@
-//! The node's clocks. Time passes between turns, and by a little with each reading.
+//! The node's virtual clocks. Time advances between turns, and slightly on each read.
 
 /// A duration, or a time since the run began.
 pub type Nanoseconds = i64;
@@ -6,16 +6,19 @@ pub type Nanoseconds = i64;
 pub const NS_PER_MS: Nanoseconds = 1_000_000;
 pub const NS_PER_SECOND: Nanoseconds = 1_000_000_000;
 
-/// Programs use readings as ids, so no two are the same.
+/// Each read advances the clock by this much. No two reads may be equal, because programs use timestamps as ids.
 const MONOTONIC_READING_NS: Nanoseconds = 100;
-/// An id may have whole microseconds only, since a real process takes longer than that to handle a request.
+/// A wall clock read advances the clock by a whole microsecond. A program may truncate its ids to microseconds, which
+/// is safe in real time, where a request takes longer than that.
 const WALL_READING_NS: Nanoseconds = 1_000;
-/// A program may subtract from an `Instant`, so the machine has been up for a day.
+/// The monotonic clock starts at one day, because subtracting from an `Instant` panics on underflow.
 const UPTIME_NS: Nanoseconds = 86_400 * NS_PER_SECOND;
-/// Linux's default timer slack. Without it, a loop of tiny sleeps would take more turns than it really has rounds.
+/// The shortest wait, equal to Linux's default timer slack. Without a minimum, a loop of tiny sleeps would iterate
+/// far more often than in real time, and each iteration costs a turn.
 const MIN_WAIT_NS: Nanoseconds = 50_000;
-/// No run lasts this long, and the simulator's numbers could not hold a much later deadline.
-const FOR_EVER_NS: Nanoseconds = 1_000_000 * NS_PER_SECOND;
+/// We treat longer timeouts as infinite. No run lasts this long, and a much later deadline would not fit in the
+/// simulator's numbers.
+const FOREVER_NS: Nanoseconds = 1_000_000 * NS_PER_SECOND;
 
 #[derive(Clone, Copy)]
 pub enum Clock {
@@ -23,7 +26,7 @@ pub enum Clock {
     Wall,
 }
 
-/// The limit of a wait, as the program gives it.
+/// A timeout, in the form that the program specified.
 #[derive(Clone, Copy)]
 pub enum Timeout {
     Never,
@@ -43,7 +46,7 @@ impl Clocks {
         self.now
     }
 
-    /// Readings may have taken the clock further already.
+    /// Never moves the clock backwards, because reads may already have advanced it beyond `now`.
     pub fn advance_to(&mut self, now: Nanoseconds) {
         self.now = self.now.max(now);
     }
@@ -58,37 +61,38 @@ impl Clocks {
             Clock::Monotonic => MONOTONIC_READING_NS,
             Clock::Wall => WALL_READING_NS,
         };
-        self.show(clock)
+        self.peek(clock)
     }
 
     pub fn has_expired(&self, timeout: Timeout) -> bool {
-        self.measure(timeout) <= 0
+        self.time_left(timeout) <= 0
     }
 
     pub fn to_deadline(&self, timeout: Timeout) -> Option<Nanoseconds> {
-        let duration = self.measure(timeout);
-        (duration < FOR_EVER_NS).then(|| self.now + duration.max(MIN_WAIT_NS))
+        let duration = self.time_left(timeout);
+        (duration < FOREVER_NS).then(|| self.now + duration.max(MIN_WAIT_NS))
     }
 
-    /// Returns a timeout that several waits in a row can share.
+    /// Converts a relative timeout to an absolute one, so that it can be reused for several consecutive waits.
     pub fn to_absolute(&self, timeout: Timeout) -> Timeout {
         match timeout {
             Timeout::After(duration) => {
-                Timeout::At(Clock::Monotonic, self.show(Clock::Monotonic).saturating_add(duration))
+                Timeout::At(Clock::Monotonic, self.peek(Clock::Monotonic).saturating_add(duration))
             }
             _ => timeout,
         }
     }
 
-    fn measure(&self, timeout: Timeout) -> Nanoseconds {
+    fn time_left(&self, timeout: Timeout) -> Nanoseconds {
         match timeout {
-            Timeout::Never => FOR_EVER_NS,
+            Timeout::Never => FOREVER_NS,
             Timeout::After(duration) => duration,
-            Timeout::At(clock, time) => time.saturating_sub(self.show(clock)),
+            Timeout::At(clock, time) => time.saturating_sub(self.peek(clock)),
         }
     }
 
-    pub fn show(&self, clock: Clock) -> Nanoseconds {
+    /// Returns a clock's value without advancing it.
+    pub fn peek(&self, clock: Clock) -> Nanoseconds {
         match clock {
             Clock::Monotonic => self.now + UPTIME_NS,
             Clock::Wall => self.now + self.wall_offset,

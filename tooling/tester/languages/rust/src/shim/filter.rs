@@ -1,11 +1,13 @@
-//! Builds the seccomp filter that turns a system call into a SIGSYS, whose handler emulates the call or gives up.
+//! Builds the seccomp filter that turns a system call into a SIGSYS. The signal's handler emulates the call, or gives
+//! up.
 //!
-//! So nothing reaches the kernel unseen, even from within libc or from a crate such as rustix. The filter is there
-//! for fidelity, and is no sandbox.
+//! This catches calls that bypass our libc wrappers, such as those from within libc or from a crate like rustix. The
+//! filter exists to keep the simulation accurate. It is not a security sandbox.
 
 use crate::numbers::*;
 
-/// libc makes these calls to manage memory and threads, often with all signals blocked. A SIGSYS would kill it then.
+/// The filter allows these calls. libc makes them to manage memory and threads, often with all signals blocked, and a
+/// SIGSYS would then kill the process.
 pub const UNFILTERED_CALLS: [i64; 17] = [
     SYS_FUTEX,
     SYS_MMAP,
@@ -47,7 +49,8 @@ const NUMBER: u32 = 0;
 const ADDRESS_LOW: u32 = 8;
 const ADDRESS_HIGH: u32 = 12;
 
-/// `own_address` follows the one `syscall` instruction of the shim, whose calls all pass.
+/// Returns the filter's BPF program. `own_address` is the address after the shim's only `syscall` instruction. Calls
+/// from that instruction are always allowed.
 pub fn build(own_address: usize) -> Vec<Instruction> {
     let mut program = vec![statement(LOAD_WORD, NUMBER)];
     for number in UNFILTERED_CALLS {

@@ -11,7 +11,7 @@ use crate::channel::{self, REQUESTS_FD};
 use crate::edge::{kernel, process, symbols};
 use crate::protocol::{Effects, Identity, Item, Request};
 
-/// Returns only in a node.
+/// Answers the simulator's requests. Returns only in a forked node.
 pub fn serve() -> Identity {
     loop {
         let (request, payload) = channel::receive();
@@ -30,10 +30,11 @@ pub fn serve() -> Identity {
                     return identity;
                 }
             }
-            // The nodes have this process's addresses, so the debug information is read only once.
+            // All nodes run the same executable, so one server can resolve their offsets, and read the debug
+            // information once.
             Request::Describe(offset) => reply("symbols", Item::Bytes(symbols::describe(offset).as_bytes())),
             Request::Place(placement) => {
-                affinity::place(&placement);
+                affinity::apply(&placement);
                 channel::send(&Effects::default().take_reply(0, None));
             }
             _ => panic!("the fork server has got a request for a node"),
@@ -60,6 +61,6 @@ fn read_requests_from(fifo: &Path) {
     // The FIFO is gone if the simulator has ended meanwhile.
     let Ok(file) = File::open(fifo) else { kernel::exit() };
     kernel::duplicate(file.as_raw_fd(), REQUESTS_FD).expect("both descriptors are open");
-    // The keeper removes whatever is left.
+    // Ignore a failure, because the FIFO's folder is deleted when the simulator exits.
     let _ = fs::remove_file(fifo);
 }

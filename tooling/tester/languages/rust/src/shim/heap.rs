@@ -1,8 +1,8 @@
-//! Chooses the addresses of the program's allocations, so that a seed repeats them. A program's behaviour
-//! may depend on them: parking_lot, and so tokio, hashes the address of each lock.
+//! A deterministic allocator: the same seed gives the same addresses. A program's behaviour may depend on addresses.
+//! For example, parking_lot, which tokio uses, hashes the address of each lock.
 //!
-//! This is segregated storage. Each *class*, a power of two, has a region of its own. So a block needs no header, and
-//! is aligned to its size.
+//! The design is segregated storage. Each size class is a power of two, and has its own region of the address space.
+//! So a block needs no header, and is aligned to its size.
 
 use std::ops::Range;
 
@@ -23,12 +23,13 @@ struct Region {
 
 pub struct Heap {
     regions: [Region; CLASS_COUNT],
-    /// Whether libc has ever provided a block, which `list_used` then lacks.
+    /// Whether the program has ever allocated a block too large for this heap. `list_used` omits such blocks.
     pub has_large_blocks: bool,
 }
 
 impl Heap {
-    /// Begins somewhere in the first half of each region. With ASLR, a program may use an address as a random number.
+    /// Starts each region at a seed-dependent offset in its first half. This imitates ASLR, because a program may use
+    /// an address as a source of randomness.
     pub fn new(seed: u64) -> Self {
         let regions = std::array::from_fn(|class| {
             let block_bytes = MIN_BLOCK_BYTES << class;
@@ -71,8 +72,8 @@ impl Heap {
     }
 }
 
-/// Returns `None` if the block is not in this heap.
-pub fn measure_block(block: usize) -> Option<usize> {
+/// Returns the block's size, or `None` if the block is not in this heap.
+pub fn find_block_size(block: usize) -> Option<usize> {
     find_class(block).map(|class| MIN_BLOCK_BYTES << class)
 }
 

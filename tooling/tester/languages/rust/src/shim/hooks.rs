@@ -1,5 +1,8 @@
-//! The functions that two passes of LLVM call from the workspace's crates. This is an object of its own, which is linked
-//! into the executable, and no part of the shim. Without the shim, the executable runs as if it had no hooks.
+//! Defines the functions that two LLVM passes call from the user's crates. They forward to the shim's
+//! `edge/hooks.rs`.
+//!
+//! This file is not part of the shim. It is compiled to a separate object, and linked into the user's executable.
+//! Without the shim, the executable runs as if it had no hooks.
 #![no_std]
 
 use core::arch::global_asm;
@@ -31,8 +34,8 @@ unsafe extern "C" fn attach() {
     }
 }
 
-// Each basic block begins with a call of this function. Its return address names the block, and Rust cannot read that.
-// It has a section of its own, so that the linker keeps it only if it is called.
+// Every basic block starts with a call to this function. It is written in assembly, because its return address
+// identifies the block, and Rust cannot read that. It has its own section, so that the linker drops it if unused.
 global_asm!(
     ".pushsection .text.glomers_block,\"ax\",@progbits",
     ".globl __sanitizer_cov_trace_pc",
@@ -50,8 +53,8 @@ global_asm!(
     listeners = sym LISTENERS,
 );
 
-/// Each atomic operation becomes a call of one of these. They take the strongest ordering, whichever is asked for.
-/// A narrow operand has arbitrary upper bits, so it is passed as a whole register.
+/// Defines the functions that replace atomic operations. They always use `SeqCst`, whatever ordering the program
+/// requests. Operands are declared as `u64` and then truncated, because a narrower one has arbitrary upper bits.
 macro_rules! define_atomics {
     ($bits:literal, $atomic:ty) => {
         define_atomics!($bits, $atomic, "load", |at| at.load(SeqCst).into());
@@ -93,6 +96,6 @@ extern "C" fn __tsan_atomic_thread_fence() {
     fence(SeqCst);
 }
 
-/// The call itself keeps the compiler from reordering.
+/// This needs no body, because the opaque call already stops the compiler from reordering.
 #[no_mangle]
 extern "C" fn __tsan_atomic_signal_fence() {}

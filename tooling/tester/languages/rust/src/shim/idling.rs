@@ -1,40 +1,45 @@
-//! Tells a loop that only waits from one that works, by cycle detection. A thread that returns to the same place, with
-//! the same registers, stack, heap and statics, will do so for ever, unless another thread acts or the clock moves.
-//! Such a thread is *idle*.
+//! Distinguishes a loop that only waits from one that does work, by cycle detection.
+//!
+//! Suppose a thread returns to the same place with the same registers, stack, heap and statics. It will then repeat
+//! that cycle forever, unless another thread acts or the clock advances. We call such a thread *idle*.
+//!
+//! A *step* is one call from the thread to the shim. At each step, we hash the registers and the stack, which is
+//! cheap. Only when that hash repeats do we also hash the rest of memory.
 
 use crate::edge::state;
 use crate::heap::Heap;
 
-/// A check always takes this many steps. Leftovers of the shim on the stack may hide the first repeat, and the run must
-/// not depend on that.
+/// A check lasts this many steps, even if it finds a cycle sooner. Stale shim data on the stack may hide the first
+/// repetition, and the run's timing must not depend on that.
 const CHECK_STEPS: usize = 96;
 
-/// Watches a thread for a few rounds of its loop.
+/// Watches a thread for a few iterations of its loop.
 #[derive(Default)]
 pub struct Check {
-    /// Whether the thread's readings leave the clock where it is. Otherwise no state with a reading would repeat.
-    pub stops_clock: bool,
-    /// The thread was idle before its nap, and nothing has happened since. So its memory need not be read again,
-    /// unless it watches the clock, which may have given it work.
+    /// Whether the monotonic clock is frozen during this check. Otherwise a loop that reads it would never repeat a
+    /// state.
+    pub freezes_clock: bool,
+    /// Whether we can skip hashing memory, because the thread was idle before its last nap, and nothing has happened
+    /// since. Never true for a thread that reads the clock, because the passing time may have given it work.
     trusts_memory: bool,
     steps: usize,
     /// The hashes of the thread's registers and stack.
     states: Vec<u64>,
-    /// The first state that has repeated, and the hash of the memory then.
+    /// The first hash in `states` that repeated, paired with the hash of memory at its latest occurrence.
     candidate: Option<(u64, u64)>,
     is_idle: bool,
 }
 
 impl Check {
-    pub fn new(stops_clock: bool) -> Self {
-        Self { stops_clock, ..Self::default() }
+    pub fn new(freezes_clock: bool) -> Self {
+        Self { freezes_clock, ..Self::default() }
     }
 
-    pub fn after_nap(stops_clock: bool) -> Self {
-        Self { stops_clock, trusts_memory: !stops_clock, ..Self::default() }
+    pub fn after_nap(freezes_clock: bool) -> Self {
+        Self { freezes_clock, trusts_memory: !freezes_clock, ..Self::default() }
     }
 
-    /// Returns whether the thread is idle, once the check is over.
+    /// Returns `None` while the check continues. After its last step, returns whether the thread is idle.
     pub fn take_step(&mut self, heap: &Heap) -> Option<bool> {
         if !self.is_idle {
             self.is_idle = self.closes_cycle(heap);

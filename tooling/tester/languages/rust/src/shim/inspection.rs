@@ -1,12 +1,14 @@
-//! At the end of a run, tells the simulator where threads wait. A thread can walk only its own stack, so each is woken
-//! for that. None returns to the program.
+//! At the end of a run, reports where each thread is blocked.
+//!
+//! A thread can only walk its own stack, so we wake each one to report. The threads never return to the program's
+//! code.
 
 use crate::node::Node;
 use crate::protocol::Item;
 use crate::scheduler::Wait;
 use crate::stacks;
 
-/// Wakes all threads. One with a timeout may be what the others are waiting for.
+/// Wakes all threads. That includes those with a timeout, because the others may be waiting for such a thread.
 pub fn begin(node: &mut Node) {
     node.effects.add("inspecting", &[]);
     let waiting: Vec<_> = node.scheduler.list_waits().map(|(thread, _)| thread).collect();

@@ -1,10 +1,12 @@
-//! Runs an unchanged Rust program in virtual time. This library is preloaded into it, and emulates the system calls
-//! that wait, read a clock, draw random bytes or use a standard stream.
+//! Runs an unmodified Rust program in virtual time. This library is preloaded into the program, and emulates the
+//! system calls that block, read a clock, draw random bytes or use a standard stream.
 //!
-//! The program's threads are real, but only the one that holds the *baton* runs. When all of them wait, the node's
-//! *turn* ends, and the simulator goes on. The seed chooses among the ready threads, so a run is a function of it.
+//! The program's threads are real, but only the one that holds the *baton* runs. When all of them are blocked, the
+//! node's *turn* ends, and the simulator continues. A seeded random generator chooses among the ready threads, so the
+//! seed determines the run.
 //!
-//! `README.md` has the design, and `host/src/process/protocol.ts` the protocol. Start reading at `turns.rs`.
+//! `README.md` explains the design, and `host/src/process/protocol.ts` defines the protocol. Start reading at
+//! `turns.rs`.
 #![deny(unsafe_code, unsafe_op_in_unsafe_fn)]
 
 #[cfg(not(all(target_arch = "x86_64", target_os = "linux", target_env = "gnu")))]

@@ -27,7 +27,7 @@ pub struct Thread {
     pub baton: Arc<Baton>,
     /// Its `pthread_t`.
     pub handle: usize,
-    /// Whether the deadline has ended its latest wait.
+    /// Whether the thread's latest wait timed out.
     pub has_timed_out: bool,
     pub effort: Effort,
 }
@@ -39,11 +39,11 @@ pub struct Node {
     pub last_thread: ThreadId,
     pub scheduler: Scheduler,
     pub turn_count: u64,
-    /// Grows whenever a thread does something for which an idle one may be waiting.
+    /// Incremented whenever a thread does something that an idle thread may be waiting for. See `polling.rs`.
     pub activity: u64,
-    /// Whether a thread has ever used up its free atomic operations.
+    /// Whether any thread has ever exceeded `FREE_ATOMICS` in `polling.rs`.
     pub has_spun: bool,
-    /// Whether the run is over, and the threads only tell where they wait.
+    /// Whether the run is over, and threads are woken only to report where they are blocked. See `inspection.rs`.
     pub is_inspected: bool,
     pub clocks: Clocks,
     pub has_read_wall_clock: bool,
@@ -101,7 +101,7 @@ pub fn create(identity: Identity, settings: &Settings) {
     *NODE.lock().expect("a panic ends the process") = Some(node);
 }
 
-/// Lends the state to `action`, which must neither call this again nor switch threads.
+/// Calls `action` with the node's state. `action` must not call `with` again, or switch threads.
 pub fn with<T>(action: impl FnOnce(&mut Node) -> T) -> T {
     let mut node = NODE.try_lock().expect("only one thread runs");
     action(node.as_mut().expect("the process is a node"))

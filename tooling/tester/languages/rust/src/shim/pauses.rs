@@ -1,5 +1,7 @@
-//! Preempts threads. A *site* is a place where a thread may lose the processor. The simulator plans at most one pause
-//! for a turn, by a number of steps, and the thread that takes the last step sleeps while other messages arrive.
+//! Preempts threads, to expose race conditions.
+//!
+//! A *site* is a place where a thread may be preempted. For each turn, the simulator may plan one pause, after a
+//! given number of sites (`steps`). The thread that reaches that site sleeps, while the node handles other messages.
 
 use crate::clocks::{Nanoseconds, Timeout, NS_PER_MS};
 use crate::polling::Effort;
@@ -13,19 +15,20 @@ pub enum Site {
     /// After the thread has woken or started another, or has written a line.
     Call,
     Allocation,
-    /// Before an atomic operation in the workspace's crates. Every kind of lock is taken and released by one, inlined.
+    /// Before an atomic operation in the user's crates. This covers locks, which inline their atomic operations.
     Atomic,
 }
 
-/// A plan counts the sites of one kind only, as their numbers differ widely. Of this many plans, one is for calls and
-/// one for allocations. The rest are for atomic operations, through which threads share their data.
+/// A plan counts only one kind of site, because the kinds differ widely in frequency. Out of this many plans, one
+/// counts calls and one counts allocations. The rest count atomic operations, through which threads share data.
 const PLAN_CHOICES: usize = 12;
 
-/// The simulator prefers the first steps, but a reader and a dispatcher may take dozens before a handler begins. So
-/// the threads of a turn are dealt into *lanes*, and a plan counts the atomic operations of one lane.
+/// The simulator favours early sites, but a reader and a dispatcher may pass dozens before a handler starts. So we
+/// assign a turn's threads round-robin to this many *lanes*, and a plan counts the atomic operations of only one
+/// lane.
 const LANE_COUNT: usize = 3;
 
-/// A turn passes about this many times as many atomic operations as calls.
+/// The approximate ratio of atomic sites to call sites in a turn.
 const ATOMICS_PER_CALL: usize = 4;
 
 struct Plan {
@@ -71,7 +74,7 @@ impl Pauses {
             plan.steps_left -= 1;
             return None;
         }
-        // If libc is the caller, it may hold a lock of its own, for which the next thread would really wait.
+        // Do not pause inside libc. It may hold an internal lock, on which the next thread would block for real.
         if !stacks::is_called_by_executable() {
             return None;
         }
@@ -87,9 +90,10 @@ fn find_lane(threads: &mut Vec<ThreadId>, thread: ThreadId) -> usize {
     index % LANE_COUNT
 }
 
+/// Called at each site. Pauses the thread if the plan says so. At a call site, may otherwise switch threads.
 pub fn pass_site(site: Site) {
     let due = node::with(|node| {
-        // Nothing could overtake a program's only thread.
+        // Do not pause a program's only thread, because no other could run meanwhile.
         if node.threads.len() == 1 {
             return None;
         }
@@ -111,12 +115,13 @@ fn pause(duration_ms: i64) {
     turns::suspend(Event::Deadline, Timeout::After(duration_ms * NS_PER_MS));
     node::with(|node| {
         node.pauses.is_pausing = false;
-        // The others may have spun while they waited for this one.
+        // Reset every thread's effort, because the others may have busy-waited for this one.
         for thread in node.threads.values_mut() {
             thread.effort = Effort::default();
         }
         node.activity += 1;
-        // A thread that has waited for this one's lock gets it as soon as it is released.
+        // Lower this thread's priority, so that a thread waiting for its lock gets the lock as soon as it is
+        // released.
         node.scheduler.demote();
         let stack = stacks::capture(node);
         node.effects.add("resume", &[Item::Number(stack)]);

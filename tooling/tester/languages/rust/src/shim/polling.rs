@@ -1,8 +1,14 @@
-//! Lets time pass in a loop that never waits for the simulator. A call takes no virtual time, so a loop that polls a
-//! channel or watches the clock would keep the turn for ever. Its thread takes *naps*, for one of two reasons:
+//! Advances virtual time in busy loops.
 //!
-//! - `idling.rs` shows that the loop only waits. Then the naps delay no work.
-//! - The thread has spent much effort. The loop may be doing work, so the run diverges from real time.
+//! Calls take no virtual time, so a loop that polls a channel or watches the clock would never end its turn. We
+//! therefore make its thread take *naps*, which are short sleeps in virtual time. A thread naps for one of two
+//! reasons:
+//!
+//! - `idling.rs` has shown that the loop only waits. The naps then delay no work.
+//! - The thread has spent too much *effort*: a weighted count of its calls to the shim. The loop may be doing useful
+//!   work, so we report that the run diverges from real time.
+//!
+//! Effort is reset by *progress*: reading input, sending a message, or waiting for a later turn.
 
 use crate::clocks::{Clock, Nanoseconds, Timeout, NS_PER_MS};
 use crate::idling::Check;
@@ -11,19 +17,22 @@ use crate::protocol::Item;
 use crate::scheduler::Event;
 use crate::{turns, unsupported};
 
-/// A thread may spend this much without *progress*: reading input, sending a message or waiting for a later turn.
+/// A thread may spend this much effort without progress before it must nap.
 const FREE_EFFORT: u32 = 2_000_000;
 const EFFORT_BETWEEN_NAPS: u32 = 20_000;
-/// Work is full of atomic operations, as in `Arc::clone`. They take no effort until a thread has made this many without
-/// progress. From then on they do in all threads, or each new one that counts its rounds would take as many again.
+/// Ordinary code makes many atomic operations, as in `Arc::clone`, so they cost no effort until one thread has made
+/// this many without progress. From then on they cost effort in all threads. Otherwise every new spinning thread
+/// would run through the whole allowance again.
 const FREE_ATOMICS: u64 = 20_000_000;
-/// A thread is checked after this many steps without progress, and again whenever their number has doubled.
+/// We run an idle check after this many steps without progress, and again whenever the count has doubled. A step is
+/// one call to the shim.
 const FIRST_CHECK_STEPS: u64 = 4_096;
-/// A turn costs more than a real poll, so the naps grow while nothing happens.
+/// Naps start at this length and grow while nothing happens, because a turn costs more than a real poll.
 const NAP_GROWTH_NS: Nanoseconds = NS_PER_MS / 4;
 const MAX_NAP_NS: Nanoseconds = 4 * NS_PER_MS;
-/// A loop that rounds its timeout down to whole milliseconds polls during the last one. The naps before this one last
-/// 2.5 ms in all, so they end such a loop, and delay a thread no more than a real scheduler may.
+/// We report a divergence when naps reach this length. The shorter naps before it add up to 2.5 ms, a delay that a
+/// real scheduler could cause too. That is enough to end a loop that rounds its timeout down to whole milliseconds,
+/// and so polls during the last one.
 const DIVERGENT_NAP_NS: Nanoseconds = 5 * NAP_GROWTH_NS;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -39,7 +48,7 @@ pub enum Work {
 }
 
 impl Work {
-    /// The effort is higher for work that is more typical of a loop that only waits.
+    /// Returns the effort that this work costs. Work that is typical of busy-waiting costs more.
     fn weigh(self, has_spun: bool) -> u32 {
         match self {
             Work::Atomic if has_spun => 100,
@@ -51,18 +60,19 @@ impl Work {
         }
     }
 
-    /// Whether it stands for a call of the shim. The other kinds come on top of a `Call`, in the same state.
+    /// Whether this work counts as a step. `Handoff` and `Poll` do not, because they are charged in addition to a
+    /// `Call`.
     fn is_step(self) -> bool {
         matches!(self, Work::Allocation | Work::Atomic | Work::Call)
     }
 }
 
 enum Nap {
-    Idle { stops_clock: bool },
+    Idle { freezes_clock: bool },
     Exhausted,
 }
 
-/// The work of a thread since its last progress.
+/// A thread's work since its last progress.
 #[derive(Default)]
 pub struct Effort {
     spent: u32,
@@ -71,14 +81,14 @@ pub struct Effort {
     steps_at_last_nap: Option<u64>,
     atomics: u64,
     check: Option<Check>,
-    has_stopped_clock: bool,
+    has_frozen_clock: bool,
     last_nap: Nanoseconds,
     last_idle_nap: Nanoseconds,
 }
 
 impl Effort {
-    pub fn stops_clock(&self) -> bool {
-        self.check.as_ref().is_some_and(|check| check.stops_clock)
+    pub fn freezes_clock(&self) -> bool {
+        self.check.as_ref().is_some_and(|check| check.freezes_clock)
     }
 }
 
@@ -89,27 +99,27 @@ pub fn note_progress(node: &mut Node) {
 
 pub fn spend(work: Work) {
     match node::with(|node| add_work(node, work)) {
-        Some(Nap::Idle { stops_clock }) => nap_while_idle(stops_clock),
+        Some(Nap::Idle { freezes_clock }) => nap_while_idle(freezes_clock),
         Some(Nap::Exhausted) => nap_when_exhausted(),
         None => {}
     }
 }
 
-/// Returns the nap that is due, if one is.
+/// Charges work to the running thread, and advances any idle check. Returns the nap that is due, if any.
 fn add_work(node: &mut Node, work: Work) -> Option<Nap> {
     let thread = node.threads.get_mut(&node.scheduler.running()).expect("the running thread has not ended");
     let effort = &mut thread.effort;
     if let Some(check) = &mut effort.check {
-        // A thread that takes turns with another may be helping it to work.
+        // A handoff ends the check, because a thread that alternates with another may be helping it do work.
         let is_idle = match work {
             Work::Handoff => false,
             _ if work.is_step() => check.take_step(&node.heap)?,
             _ => return None,
         };
-        let stops_clock = check.stops_clock;
+        let freezes_clock = check.freezes_clock;
         effort.check = None;
         if is_idle {
-            return Some(Nap::Idle { stops_clock });
+            return Some(Nap::Idle { freezes_clock });
         }
         effort.last_idle_nap = 0;
         node.activity += 1;
@@ -128,9 +138,10 @@ fn add_work(node: &mut Node, work: Work) -> Option<Nap> {
     if effort.spent < FREE_EFFORT {
         return None;
     }
-    // Programs use readings as ids, so the clock stops only for a thread that has taken very many.
-    if work == Work::Poll && !effort.has_stopped_clock {
-        effort.has_stopped_clock = true;
+    // Before napping, check once with a frozen clock whether the loop only waits for time to pass. We do this so late
+    // because programs use timestamps as ids, and a frozen clock would repeat them.
+    if work == Work::Poll && !effort.has_frozen_clock {
+        effort.has_frozen_clock = true;
         effort.check = Some(Check::new(true));
         node.clocks.read(Clock::Wall);
         return None;
@@ -138,30 +149,31 @@ fn add_work(node: &mut Node, work: Work) -> Option<Nap> {
     Some(Nap::Exhausted)
 }
 
-fn nap_while_idle(stops_clock: bool) {
+fn nap_while_idle(freezes_clock: bool) {
     let (nap, activity) = node::with(|node| {
         let last_nap = node.running_thread().effort.last_idle_nap;
         ((2 * last_nap).clamp(NAP_GROWTH_NS, MAX_NAP_NS), node.activity)
     });
     turns::suspend(Event::NextTurn, Timeout::After(nap));
-    // The other threads of this turn may do what the loop waits for.
+    // Let the other ready threads run first, because they may do what the loop is waiting for.
     node::with(|node| node.scheduler.demote());
     turns::give_way();
     node::with(|node| {
         let mut effort = Effort::default();
         if node.activity == activity {
-            effort.check = Some(Check::after_nap(stops_clock));
+            effort.check = Some(Check::after_nap(freezes_clock));
             effort.last_idle_nap = nap;
         }
         node.running_thread().effort = effort;
-        // The next reading is new, even if the clock then stops.
+        // Advance the clock, so that the next read returns a new value even if the clock is then frozen.
         node.clocks.read(Clock::Wall);
     });
 }
 
 fn nap_when_exhausted() {
     let (nap, diverges) = node::with(|node| {
-        // A channel's receiver spins while its sender is paused in the middle of a send, which is our doing.
+        // Do not report a divergence during our own pause. A channel's receiver spins while its sender is paused in
+        // mid-send.
         let is_exempt = node.pauses.is_pausing();
         let thread = node.running_thread();
         let nap = MAX_NAP_NS.min(thread.effort.last_nap + NAP_GROWTH_NS);

@@ -15,14 +15,14 @@ pub enum Request {
     Inspect(Nanoseconds),
 }
 
-/// The values in which the nodes of one fork server differ.
+/// The values that differ between the nodes of one fork server.
 pub struct Identity {
     pub seed: u64,
     /// The id that the program sees for its process.
     pub pid: i64,
 }
 
-/// The threads of a run, and whether they are to share one core.
+/// A request to pin a run's threads to one core, or to unpin them.
 pub struct Placement {
     pub is_pinned: bool,
     pub simulator_pid: i64,
@@ -73,17 +73,18 @@ pub fn parse_head(line: &str) -> Option<(Request, usize)> {
 /// An item of an effect, after its kind.
 pub enum Item<'a> {
     Number(i64),
-    /// Becomes a string with a character for each byte.
+    /// Encoded as a JSON string with one character per byte.
     Bytes(&'a [u8]),
     Offsets(&'a [usize]),
 }
 
-/// The things that the process has done since its last reply.
+/// The events that the next reply reports to the simulator, such as writes and thread switches.
 #[derive(Default)]
 pub struct Effects {
     /// JSON arrays, with commas between them.
     encoded: Vec<u8>,
-    /// `eprintln!` writes each piece of a line by itself, so consecutive writes become one effect.
+    /// Pending stderr output. We merge consecutive writes, because `eprintln!` writes each piece of a line
+    /// separately.
     stderr: Vec<u8>,
 }
 

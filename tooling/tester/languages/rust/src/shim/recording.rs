@@ -1,6 +1,7 @@
-//! In the repeat of a failure, tells the simulator which basic blocks the threads execute. Nothing here affects the run.
+//! Reports which basic blocks the threads execute, when a failed run is replayed. Recording must not affect the run.
 //!
-//! A block is named by the offset in the executable to which its hook returns.
+//! A block is identified by its hook's return address, as an offset into the executable. `TABLE` has one byte of
+//! state per block.
 
 use std::sync::atomic::{AtomicU8, Ordering::Relaxed};
 use std::sync::OnceLock;
@@ -10,22 +11,23 @@ use crate::node::{self, Node};
 use crate::protocol::Item;
 use crate::{channel, stacks};
 
-/// A call has five bytes, so no two blocks share an entry of the table.
+/// The table has one entry per this many bytes of code. A call instruction is five bytes long, so no two blocks share
+/// an entry.
 const BYTES_PER_ENTRY: usize = 4;
 
 /// A block is listed at most this often between two flushes, so that a long loop stays cheap.
 const MAX_VISITS: u8 = 32;
 /// The simulator has not been asked about the block yet.
 const UNKNOWN: u8 = 0;
-/// The entry of a block with a line of the user's is this, plus its visits since the last flush.
+/// The block contains user code. Its entry is this value plus its number of visits since the last flush.
 const UNVISITED: u8 = 1;
-/// The block has no line of the user's, as in a generic function of a dependency.
-const FOREIGN: u8 = u8::MAX;
+/// The block contains no user code. For example, it belongs to a dependency's generic function.
+const NOT_USER_CODE: u8 = u8::MAX;
 
 static TABLE: OnceLock<Vec<AtomicU8>> = OnceLock::new();
 
 pub fn turn_on() {
-    let length = images::executable().measure() / BYTES_PER_ENTRY;
+    let length = images::executable().size() / BYTES_PER_ENTRY;
     TABLE.get_or_init(|| (0..length).map(|_| AtomicU8::new(UNKNOWN)).collect());
 }
 
@@ -41,16 +43,17 @@ pub fn add_block(offset: usize) {
     let Some(entry) = find_entry(offset) else { return };
     node::with(|node| {
         if entry.load(Relaxed) == UNKNOWN {
-            entry.store(if ask_if_user_code(node, offset) { UNVISITED } else { FOREIGN }, Relaxed);
+            entry.store(if ask_if_user_code(node, offset) { UNVISITED } else { NOT_USER_CODE }, Relaxed);
         }
-        if entry.load(Relaxed) != FOREIGN {
+        if entry.load(Relaxed) != NOT_USER_CODE {
             entry.fetch_add(1, Relaxed);
             node.blocks.push(offset);
         }
     });
 }
 
-/// Reports the blocks since the last call. It must precede each effect by which the simulator tells whose they are.
+/// Reports the blocks recorded since the last call. Call this before any effect that changes the current thread or
+/// message, because the simulator attributes blocks by the effects that precede them.
 pub fn flush(node: &mut Node) {
     if node.blocks.is_empty() {
         return;
@@ -69,7 +72,7 @@ pub fn note(node: &mut Node, kind: &str, items: &[Item]) {
     }
 }
 
-/// Tells where the running thread is about to stop. That may be in the middle of a block.
+/// Reports the stack of a thread that is about to block or be paused. This may happen in the middle of a basic block.
 pub fn note_stop(node: &mut Node) {
     if is_on() {
         let stack = stacks::capture(node);

@@ -1,4 +1,5 @@
-//! Keeps track of which threads are ready, and what the others wait for. It only decides: `turns.rs` switches.
+//! Tracks which threads are ready, and what the others wait for. This module only chooses the next thread. `turns.rs`
+//! performs the switch.
 
 use std::collections::BTreeMap;
 
@@ -79,7 +80,8 @@ impl Scheduler {
         self.ready.push(thread);
     }
 
-    /// Whether the running thread should let the scheduler choose again, as it does at every other opportunity.
+    /// Decides at random whether to offer a thread switch now. The chance is one half, or certain for a demoted
+    /// thread.
     pub fn draw_switch(&mut self) -> bool {
         !self.ready.is_empty() && (self.demoted == Some(self.running) || self.choices.draw_below(2) == 0)
     }
@@ -139,7 +141,7 @@ impl Scheduler {
         self.timers.keys().next().map(|&(deadline, _)| deadline)
     }
 
-    /// Whether a wait other than a nap ends by this time.
+    /// Whether any wait has a deadline at or before `time`. Ignores the naps of `polling.rs`.
     pub fn has_timer_by(&self, time: Nanoseconds) -> bool {
         self.timers.range(..=(time, Ticket::MAX)).any(|(_, thread)| self.waits[thread].0.event != Event::NextTurn)
     }

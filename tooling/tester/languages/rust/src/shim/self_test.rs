@@ -1,5 +1,5 @@
-//! An echo node that waits in each way that the shim replaces. Together, the waits for one reply take 0.4 s.
-//! It is a program of its own, and no part of the shim.
+//! An echo node that calls each blocking API that the shim emulates. Each reply takes 0.4 s. This is a separate
+//! program, and not part of the shim.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{mpsc, Condvar, Mutex};
@@ -22,7 +22,7 @@ fn wait() {
             thread::sleep(WAIT);
             is_done.store(true, Ordering::SeqCst);
         });
-        // Only the hook at atomic operations can take the processor from this loop.
+        // This tests the atomic hook, because nothing else can preempt this loop.
         while cfg!(has_hooks) && !is_done.load(Ordering::SeqCst) {}
     });
     thread::spawn(|| {}).join().unwrap();

@@ -1,4 +1,4 @@
-//! Finds the stack from which the simulator tells the line that has sent a message.
+//! Captures the stack when a message starts on stdout, so that the simulator can find the line that sent it.
 
 use crate::node::Node;
 use crate::stacks::{self, StackId};
@@ -15,7 +15,7 @@ impl Senders {
     }
 }
 
-/// Returns the stack of a write to stdout, if that begins a line.
+/// Returns the current stack, if stacks are enabled and this write to stdout begins a line.
 pub fn locate_write(node: &mut Node, bytes: &[u8]) -> Option<StackId> {
     let begins_line = !node.senders.is_within_line;
     node.senders.is_within_line = !bytes.ends_with(b"\n");

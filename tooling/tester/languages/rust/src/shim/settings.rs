@@ -18,7 +18,7 @@ impl Settings {
         Some(Self { notes_senders: env::var(SENDERS).ok()? == "1", records: env::var(RECORDS).ok()? == "1" })
     }
 
-    /// Leaves the environment that the program would have had without the shim.
+    /// Removes our variables, so that the program sees the environment that it would have without the shim.
     pub fn hide() {
         for name in [SENDERS, RECORDS, "LD_PRELOAD"] {
             env::remove_var(name);

@@ -17,7 +17,8 @@ pub struct Stacks {
     ids: BTreeMap<Vec<usize>, StackId>,
 }
 
-/// Names the current stack. A new one is first reported as `stack ID OFFSETS`: return addresses, innermost first.
+/// Returns the id of the current stack. The first time that a stack occurs, reports it as `stack ID OFFSETS`, with
+/// the return addresses innermost first.
 pub fn capture(node: &mut Node) -> StackId {
     let executable = images::executable();
     let mut offsets = Vec::new();

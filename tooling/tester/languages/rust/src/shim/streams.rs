@@ -1,4 +1,4 @@
-//! The standard streams. Input comes with a turn, and output goes with its reply.
+//! Emulates the standard streams. Input arrives at the start of a turn, and output is sent with the turn's reply.
 
 use std::collections::VecDeque;
 use std::io::Read;
@@ -10,7 +10,7 @@ use crate::protocol::Item;
 use crate::scheduler::Event;
 use crate::{channel, polling, recording, senders, turns};
 
-/// More are sent ahead, so that the simulator can end a loop that prints for ever.
+/// Once this much output is pending, we send it in mid-turn, so that the simulator can stop an endless printing loop.
 const MAX_UNSENT_BYTES: usize = 1 << 18;
 
 pub type Stdin = VecDeque<u8>;
@@ -24,7 +24,7 @@ pub fn read_stdin(buffer: &mut [u8]) -> usize {
         polling::note_progress(node);
         recording::flush(node);
         node.effects.add("read", &[]);
-        // A queue that wraps around would yield only its first part.
+        // `VecDeque::read` would return only the first part of a queue that wraps around.
         node.stdin.make_contiguous();
         node.stdin.read(buffer).expect("reading from memory cannot fail")
     })
@@ -48,13 +48,13 @@ pub fn write_stderr(bytes: &[u8]) {
 }
 
 fn finish_write(bytes: &[u8]) {
-    node::with(send_ahead);
+    node::with(flush_if_large);
     if bytes.ends_with(b"\n") {
         pauses::pass_site(Site::Call);
     }
 }
 
-fn send_ahead(node: &mut Node) {
+fn flush_if_large(node: &mut Node) {
     if node.effects.count_bytes() > MAX_UNSENT_BYTES {
         node.effects.add("more", &[]);
         node.reply(None);

@@ -1,7 +1,8 @@
-//! Switches between the threads, and between the node and the simulator.
+//! Switches between threads, and between the node and the simulator.
 //!
-//! A thread that must wait passes the baton to a ready one. If none is ready, it ends the node's turn, and blocks until
-//! the simulator begins the next.
+//! Only the thread that holds the baton runs (see `baton.rs`). When it must wait, it passes the baton to a ready
+//! thread. If none is ready, it ends the node's *turn*: it replies to the simulator, and blocks until the simulator
+//! starts the next turn.
 
 use std::sync::Arc;
 
@@ -13,10 +14,12 @@ use crate::protocol::{Item, Request, Turn};
 use crate::scheduler::{Event, ThreadId, Wait};
 use crate::{channel, inspection, recording};
 
-/// A turn's choices depend on its time only to this precision, because readings of the clocks shift that time.
+/// A turn's scheduling seed depends on its start time, rounded down to this period. We round because clock reads
+/// shift the start time slightly.
 const CHOICE_PERIOD_NS: Nanoseconds = 100_000;
 
-/// tokio rounds its waits up by as much as this, and fires the timers that are due whenever it is woken.
+/// tokio rounds its timeouts up by as much as this, and fires all due timers whenever it wakes. So a timer may fire
+/// in a turn that starts this long before the thread's deadline.
 const TIMER_PRECISION_NS: Nanoseconds = NS_PER_MS;
 
 #[derive(PartialEq)]
@@ -25,7 +28,7 @@ pub enum WaitResult {
     TimedOut,
 }
 
-/// Waits on behalf of the program.
+/// Blocks at the program's request. Unlike `suspend`, this also updates the recording and the busy-loop detection.
 pub fn wait(event: Event, timeout: Timeout) -> WaitResult {
     if node::with(|node| node.clocks.has_expired(timeout)) {
         polling::spend(Work::Poll);
@@ -43,7 +46,7 @@ pub fn wait(event: Event, timeout: Timeout) -> WaitResult {
     result
 }
 
-/// Takes the running thread off the processor until the event or the timeout.
+/// Blocks the running thread until the event occurs or the timeout expires.
 pub fn suspend(event: Event, timeout: Timeout) -> WaitResult {
     let wait = node::with(|node| {
         let wait = Wait { event, deadline: node.clocks.to_deadline(timeout) };
@@ -74,7 +77,7 @@ pub fn give_way() {
     switch();
 }
 
-/// Lets all other ready threads go first, as the running one may spin until one of them has acted.
+/// Runs all other ready threads first, because the caller may be spinning until one of them acts.
 pub fn yield_to_others() {
     polling::spend(Work::Poll);
     node::with(|node| node.scheduler.demote());
@@ -100,7 +103,7 @@ pub fn join_thread(handle: usize) {
     }
 }
 
-/// Passes the baton on for good.
+/// Removes the running thread, and passes the baton to another.
 pub fn end_thread() {
     let next = node::with(|node| {
         let thread = node.scheduler.running();
@@ -161,7 +164,7 @@ fn begin_turn(node: &mut Node, turn: Turn, input: &[u8]) {
     if recording::is_on() && node.scheduler.has_timer_by(node.clocks.now() + TIMER_PRECISION_NS) {
         recording::note(node, "timer", &[]);
     }
-    // The choices do not depend on earlier turns, so a turn keeps its order when the shrinker removes others.
+    // Reseed in every turn, so that a turn keeps its thread order when the shrinker removes earlier turns.
     node.scheduler.begin_turn(node.identity.seed ^ (turn.now / CHOICE_PERIOD_NS) as u64);
     while let Some(id) = node.scheduler.wake_overdue(node.clocks.now()) {
         node.threads.get_mut(&id).expect("a waiting thread has not ended").has_timed_out = true;

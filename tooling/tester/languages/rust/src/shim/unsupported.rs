@@ -1,4 +1,6 @@
-//! Tells the simulator of what virtual time lacks. An action continues a sentence that begins with the node's name.
+//! Reports operations that virtual time does not support.
+//!
+//! An `action` is a verb phrase such as "opens a socket". The simulator puts the node's name before it.
 
 use crate::numbers::*;
 use crate::protocol::Item;
@@ -10,7 +12,7 @@ pub const HANDLES_STREAM: &str = "polls, copies or closes a standard stream";
 /// The value of `GLOMERS_DATA_DIR`. No such folder exists.
 const DATA_DIRECTORY: &str = "/glomers-data";
 
-/// Ends the run before the action has any effect. An error would not do, as the program may ignore it.
+/// Ends the run before the action takes effect. We do not return an error code, because the program could ignore it.
 pub fn give_up(action: &str) -> ! {
     node::with(|node| {
         let stack = stacks::capture(node);
@@ -18,7 +20,7 @@ pub fn give_up(action: &str) -> ! {
     })
 }
 
-/// Lets the run go on. If it fails, the node is not judged.
+/// Reports that virtual time may behave unlike real time. The run continues, but a failure will not count.
 pub fn report_divergence(action: &str) {
     node::with(|node| {
         let stack = stacks::capture(node);

@@ -5,7 +5,7 @@ use std::io;
 
 use super::originals::original;
 use super::{gate, kernel};
-use crate::heap::{measure_block, HEAP_BYTES, HEAP_START};
+use crate::heap::{find_block_size, HEAP_BYTES, HEAP_START};
 use crate::node;
 use crate::numbers::{SYS_MADVISE, SYS_MMAP};
 use crate::pauses::{self, Site};
@@ -36,7 +36,7 @@ pub fn map_heap() -> io::Result<()> {
     if start.map_err(io::Error::from_raw_os_error)? != HEAP_START {
         return Err(io::ErrorKind::AddrInUse.into());
     }
-    // SAFETY: Both calls only tune. A huge page for each class, or an arena for each thread, would waste memory.
+    // SAFETY: Both calls only change tuning parameters. Huge pages and per-thread arenas would waste memory.
     unsafe {
         let _ = kernel::call(SYS_MADVISE, &[HEAP_START, HEAP_BYTES, MADV_NOHUGEPAGE]);
         mallopt(M_ARENA_MAX, 1);
@@ -44,7 +44,7 @@ pub fn map_heap() -> io::Result<()> {
     Ok(())
 }
 
-/// Returns `None` if libc must provide the block.
+/// Allocates from our heap. Returns `None` if the caller is the shim, or if our heap cannot provide the block.
 fn allocate(size: usize) -> Option<*mut u8> {
     let _entry = gate::enter()?;
     pauses::pass_site(Site::Allocation);
@@ -85,7 +85,7 @@ unsafe extern "C" fn realloc(old: *mut u8, size: usize) -> *mut u8 {
     if old.is_null() {
         return malloc(size);
     }
-    let Some(old_size) = measure_block(old as usize) else {
+    let Some(old_size) = find_block_size(old as usize) else {
         // SAFETY: A block that is not in our heap is libc's.
         return unsafe { __libc_realloc(old, size) };
     };
@@ -105,11 +105,12 @@ unsafe extern "C" fn realloc(old: *mut u8, size: usize) -> *mut u8 {
 
 #[no_mangle]
 unsafe extern "C" fn free(block: *mut u8) {
-    if measure_block(block as usize).is_none() {
+    if find_block_size(block as usize).is_none() {
         // SAFETY: A block that is not in our heap is libc's, or null.
         return unsafe { __libc_free(block) };
     }
-    // A thread that has ended may not touch the heap, so the few blocks that libc frees for it are not reused.
+    // An exiting thread no longer holds the baton, and must not touch our heap. So we leak the few blocks that libc
+    // frees on its behalf.
     if let Some(_entry) = gate::enter() {
         node::with(|node| node.heap.free(block as usize));
     }
@@ -118,6 +119,6 @@ unsafe extern "C" fn free(block: *mut u8) {
 #[no_mangle]
 unsafe extern "C" fn malloc_usable_size(block: *mut u8) -> usize {
     // SAFETY: The type is that of libc's function, and a block that is not in our heap is libc's, or null.
-    measure_block(block as usize)
+    find_block_size(block as usize)
         .unwrap_or_else(|| unsafe { original!(malloc_usable_size: fn(*mut u8) -> usize)(block) })
 }

@@ -1,6 +1,7 @@
-//! Emulates the system calls on descriptors. The standard streams belong to the simulator. All others, such as tokio's
-//! epoll and eventfd, stay real. Only this process can make them ready, so a thread that waits looks again after each
-//! write or change.
+//! Emulates system calls on file descriptors.
+//!
+//! The standard streams are connected to the simulator. All other descriptors are real, such as tokio's epoll and
+//! eventfd. Only this process can make those ready, so a waiting thread polls them again after each write or change.
 
 use std::slice;
 
@@ -58,10 +59,7 @@ pub fn write(fd: i32, bytes: &[u8]) -> Outcome {
     Ok(bytes.len())
 }
 
-/// Fills only the first buffer that has room, as a short read may.
-///
-/// # Safety
-/// Each part must be valid for writes.
+/// Fills only the first non-empty buffer. That is allowed, because `readv` may return a short read.
 pub unsafe fn readv(fd: i32, parts: &[Iovec]) -> Outcome {
     let Some(part) = parts.iter().find(|part| part.length > 0) else { return Ok(0) };
     // SAFETY: The caller vouches for the part.
@@ -79,7 +77,8 @@ pub unsafe fn writev(fd: i32, parts: &[Iovec]) -> Outcome {
     write(fd, &bytes)
 }
 
-/// `count_ready` asks the kernel without waiting. A negative timeout means none.
+/// Emulates `poll` and `epoll_wait`. `count_ready` must query the kernel without blocking. A negative timeout is
+/// infinite.
 pub fn wait_until_ready(timeout_ms: i32, count_ready: impl Fn() -> Outcome) -> Outcome {
     let timeout = match timeout_ms {
         0.. => node::with(|node| node.clocks.to_absolute(Timeout::After(i64::from(timeout_ms) * NS_PER_MS))),
@@ -93,14 +92,15 @@ pub fn wait_until_ready(timeout_ms: i32, count_ready: impl Fn() -> Outcome) -> O
     }
 }
 
-/// Before `main`, std polls the standard streams for no event, to see whether they are open.
+/// Gives up if the program polls stdin. An empty event mask is allowed, because std uses one before `main` to check
+/// that the standard streams are open.
 pub fn check_poll(entries: &[PollFd]) {
     if entries.iter().any(|entry| entry.fd == STDIN && entry.events != 0) {
         unsupported::give_up(unsupported::HANDLES_STREAM);
     }
 }
 
-/// Whether a call of `fcntl` or `ioctl` only asks for flags, or whether the descriptor is a terminal.
+/// Whether an `fcntl` or `ioctl` call only queries a descriptor's flags or terminal settings.
 pub fn is_query(number: i64, command: u32) -> bool {
     matches!((number, command), (SYS_FCNTL, F_GETFD | F_GETFL) | (SYS_IOCTL, TCGETS | TCGETS2 | TIOCGWINSZ))
 }

@@ -1,5 +1,7 @@
-//! Replaces libc's wrappers of the most frequent system calls. The filter would catch most of them too, but a signal
-//! is slow, and libc reads clocks and random bytes through the vDSO, without any system call.
+//! Replaces libc's wrappers for the most frequent system calls.
+//!
+//! The seccomp filter would catch most of these calls too, but handling its signal is slow. Also, libc reads clocks
+//! and random bytes through the vDSO, which makes no system call.
 
 use std::ffi::c_int;
 
@@ -12,8 +14,8 @@ extern "C" {
     fn __errno_location() -> *mut c_int;
 }
 
-/// Integers and pointers are all passed in whole registers, so one type serves for all. A narrower argument has
-/// arbitrary upper bits, which its reader cuts off, as the kernel does.
+/// Defines wrappers whose arguments are all `usize`, which works because every argument is passed in a full register.
+/// The upper bits of a narrower argument are arbitrary, so `dispatch` truncates it, as the kernel does.
 macro_rules! wrap_system_calls {
     ($($name:ident($($argument:ident),*) = $number:expr;)*) => {$(
         #[no_mangle]
@@ -45,7 +47,8 @@ unsafe extern "C" fn syscall(number: i64, a: usize, b: usize, c: usize, d: usize
     set_errno(unsafe { system_calls::dispatch(number, [a, b, c, d, e, f]) })
 }
 
-/// These use `clone`, which the filter must let pass for the sake of threads.
+/// Replaces the functions that start a process. The filter cannot catch them, because they use `clone`, which it must
+/// allow for threads.
 macro_rules! refuse_processes {
     ($($name:ident),*) => {$(
         #[no_mangle]

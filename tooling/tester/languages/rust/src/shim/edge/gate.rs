@@ -1,7 +1,8 @@
-//! Tells the program's calls from the shim's own.
+//! Distinguishes the program's calls from the shim's own.
 //!
-//! The shim's std and libc call the same functions that the shim replaces. So each thread knows whose code it runs,
-//! and outside of the program's, a replacement acts like the original. That also holds for the whole fork server.
+//! The shim's std and libc call the same functions that the shim replaces. So each thread has a flag that says
+//! whether it is running the program's code. While the flag is false, a replaced function behaves like the original.
+//! In the fork server, it is always false.
 
 use std::arch::asm;
 use std::cell::Cell;
@@ -14,7 +15,7 @@ thread_local! {
 
 static HAS_ENTERED: AtomicBool = AtomicBool::new(false);
 
-/// The thread runs the shim's code on behalf of the program, until this is dropped.
+/// A guard that marks the thread as running shim code on the program's behalf, until it is dropped.
 pub struct Entry(());
 
 impl Drop for Entry {
@@ -23,7 +24,7 @@ impl Drop for Entry {
     }
 }
 
-/// Returns `None` if the caller is not the program.
+/// Marks the thread as having entered the shim. Returns `None` if the caller is not the program.
 pub fn enter() -> Option<Entry> {
     if !IS_IN_PROGRAM.with(Cell::get) {
         return None;
@@ -43,7 +44,8 @@ pub fn take_progress() -> bool {
     HAS_ENTERED.swap(false, Ordering::Relaxed)
 }
 
-/// Makes an endless recursion overflow the stack here, where std's report of that can still be delivered.
+/// Touches the stack pages that the shim will need. An endless recursion then overflows here, while the thread still
+/// counts as running the program, so std's error message reaches the simulator.
 fn probe_stack() {
     // SAFETY: This only reads. It goes page by page, so it meets the stack's guard page before any other memory.
     unsafe {

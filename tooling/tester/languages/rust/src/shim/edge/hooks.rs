@@ -1,4 +1,5 @@
-//! Receives the calls that the compiler has put into the workspace's crates. `../hooks.rs` is the other end.
+//! The shim's side of the hooks that the compiler inserts into the user's crates. `../hooks.rs` is the program's
+//! side.
 
 use super::{gate, images};
 use crate::pauses::{self, Site};
@@ -27,7 +28,8 @@ extern "C" fn on_atomic() {
     }
 }
 
-/// Most blocks are of no interest, and must neither be slow nor count as a call to the watchdog.
+/// Returns early for the many blocks that we do not record. Entering the shim would be slow, and the watchdog in
+/// `signals.rs` would mistake it for progress.
 extern "C" fn on_block(return_address: usize) {
     let offset = return_address.wrapping_sub(images::executable().base);
     if !recording::wants_block(offset) {

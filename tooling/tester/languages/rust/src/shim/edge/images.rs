@@ -41,10 +41,10 @@ extern "C" {
 
 /// A loaded ELF file.
 pub struct Image {
-    /// An address in memory is this plus the address in the file.
+    /// The load address. Add it to an address in the file to get the address in memory.
     pub base: usize,
     loaded: Vec<Range<usize>>,
-    /// The segments with its statics.
+    /// The writable segments, which contain the static variables.
     pub writable: Vec<Range<usize>>,
     /// The size of one thread's thread-locals, with their padding.
     pub thread_local_bytes: usize,
@@ -55,8 +55,8 @@ impl Image {
         self.loaded.iter().any(|range| range.contains(&address))
     }
 
-    /// Returns the offset at which its last segment ends.
-    pub fn measure(&self) -> usize {
+    /// Returns the image's size in memory, from `base` to the end of its last segment.
+    pub fn size(&self) -> usize {
         self.loaded.last().map_or(0, |range| range.end - self.base)
     }
 }
@@ -70,7 +70,7 @@ pub fn shim() -> &'static Image {
     list().iter().find(|image| image.contains(own_address)).expect("the shim is loaded")
 }
 
-/// The executable comes first.
+/// Lists the loaded images. The executable comes first.
 fn list() -> &'static [Image] {
     static IMAGES: OnceLock<Vec<Image>> = OnceLock::new();
     IMAGES.get_or_init(|| {

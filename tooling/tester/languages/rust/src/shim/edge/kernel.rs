@@ -1,4 +1,4 @@
-//! Makes real system calls. They all go through one instruction, which the seccomp filter lets pass.
+//! Makes real system calls. They all use one `syscall` instruction, whose address the seccomp filter allows.
 
 use std::arch::global_asm;
 use std::ptr::addr_of;
@@ -11,11 +11,11 @@ pub type Arguments = [usize; 6];
 /// The result of a system call, or its `errno`.
 pub type Outcome = Result<usize, i32>;
 
-/// Has a bit for each core, as glibc's `cpu_set_t` does.
+/// A bitmask with one bit per core, like glibc's `cpu_set_t`.
 pub type CoreSet = [u8; CORE_SET_BYTES];
 pub const CORE_SET_BYTES: usize = 128;
 
-/// The kernel returns the errors as the numbers from -1 down to this one's negation.
+/// The kernel reports an error as a negative result, from `-MAX_ERRNO` to -1.
 const MAX_ERRNO: isize = 4_095;
 
 global_asm!(
@@ -42,7 +42,7 @@ extern "C" {
     static glomers_after_syscall: u8;
 }
 
-/// The address that the kernel sees as the origin of each `call`.
+/// Returns the instruction pointer that the seccomp filter sees for our own system calls.
 pub fn locate_own_calls() -> usize {
     // SAFETY: The label is not read. Before Rust 1.82, taking its address counts as unsafe.
     #[allow(unused_unsafe)]
@@ -50,7 +50,7 @@ pub fn locate_own_calls() -> usize {
     label as usize
 }
 
-/// Fills the arguments that a call does not use with 0.
+/// Pads a system call's arguments with zeros.
 pub fn pad(used: &[usize]) -> Arguments {
     let mut arguments = [0; 6];
     arguments[..used.len()].copy_from_slice(used);

@@ -1,4 +1,4 @@
-//! The edge between the shim and the program, libc and the kernel. No other module has `unsafe` code.
+//! The shim's interface to the program, libc and the kernel. All of the shim's `unsafe` code is in this module.
 
 mod allocator;
 mod descriptors;

@@ -10,7 +10,7 @@ extern "C" {
     fn dlsym(handle: isize, name: *const u8) -> usize;
 }
 
-/// Evaluates to the function. It must be used in an `unsafe` block, which vouches for the function's type.
+/// Evaluates to libc's function of this name. Use it in an `unsafe` block, because the given type is not checked.
 macro_rules! original {
     ($name:ident: fn($($parameter:ty),*) -> $result:ty) => {{
         static ADDRESS: std::sync::atomic::AtomicUsize = std::sync::atomic::AtomicUsize::new(0);

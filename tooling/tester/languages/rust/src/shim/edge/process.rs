@@ -1,4 +1,4 @@
-//! Creates and sets up the processes.
+//! Process setup: disabling ASLR, forking nodes, and installing the seccomp filter.
 
 use std::ffi::{c_char, c_int, CString};
 use std::io;
@@ -36,11 +36,8 @@ extern "C" {
     fn signal(number: c_int, handler: usize) -> usize;
 }
 
-/// Starts the executable again without ASLR, so that statics have the same addresses in every fork server. Returns if
-/// that has been done, or is forbidden, as in Docker.
-///
-/// # Safety
-/// The arguments must be the process's `argv`.
+/// Re-executes the program without ASLR, so that statics have the same addresses in every fork server. Returns if
+/// ASLR is already off, or cannot be turned off, as in Docker.
 pub unsafe fn restart_at_fixed_addresses(arguments: *const *const c_char) {
     const AT_EXECFN: u64 = 31;
     // SAFETY: The kernel keeps the path of the executable for the life of the process, and the caller vouches for the
@@ -74,14 +71,15 @@ pub fn create_fifo(path: &Path) -> io::Result<()> {
     check(unsafe { mkfifo(path.as_ptr(), 0o600) }).map(drop)
 }
 
-/// Keeps this thread, and all that it starts, from reaching the kernel or the real time unseen.
+/// Installs the seccomp filter, and disables core dumps and the CPU's timestamp counter. This thread and its future
+/// threads then cannot bypass the shim to reach the kernel or the real clock.
 pub fn confine() -> io::Result<()> {
     let instructions = filter::build(kernel::locate_own_calls());
     let program = FilterProgram { length: instructions.len() as u16, instructions: instructions.as_ptr() };
     let no_core_file = [0_u64; 2];
     let calls: [(i64, &[usize]); 4] = [
         (SYS_PRLIMIT64, &[0, RLIMIT_CORE, no_core_file.as_ptr() as usize]),
-        // The processor's own clock cannot be emulated. A node that reads it crashes, and so moves to real time.
+        // We cannot emulate the timestamp counter. Make reading it crash, so that the node moves to real time.
         (SYS_PRCTL, &[PR_SET_TSC, PR_TSC_SIGSEGV]),
         (SYS_PRCTL, &[PR_SET_NO_NEW_PRIVS, 1]),
         (SYS_SECCOMP, &[SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &program as *const _ as usize]),

@@ -1,4 +1,7 @@
-//! Handles the signals of a node: the filter's traps, the watchdog's ticks, and those that end the program.
+//! Handles a node's signals: traps from the seccomp filter, watchdog ticks, and fatal signals.
+//!
+//! The watchdog detects a thread that loops without ever calling the shim. We cannot preempt such a thread, so it
+//! would keep the baton forever.
 
 use std::cell::Cell;
 use std::ffi::c_int;
@@ -13,10 +16,11 @@ use crate::numbers::*;
 use crate::protocol::Item;
 use crate::{node, unsupported};
 
-/// The watchdog counts the process's CPU time, so a busy machine does not set it off.
+/// The watchdog's interval. It is measured in the process's CPU time, so a busy machine cannot trigger the watchdog.
 const TICK: Timeval = Timeval { seconds: 0, microseconds: 500_000 };
 
-/// The hooks slow a computation: about 4 times in a debug build, and 30 times if it would have been vectorised.
+/// The watchdog fires after this many ticks without a call to the shim. The limit is generous, because the hooks slow
+/// computation down: about 4 times in a debug build, and 30 times for code that would have been vectorised.
 const MAX_SILENT_TICKS: usize = 16;
 
 const FATAL_SIGNALS: [(c_int, &str); 4] =
@@ -114,7 +118,7 @@ fn die(signal: c_int) -> ! {
 }
 
 fn handle(signal: c_int, handler: Handler) {
-    // A handler may cause a trap itself.
+    // Use SA_NODEFER, because a handler may itself make a system call that traps.
     let flags = SA_SIGINFO | SA_RESTART | SA_NODEFER;
     let action = Action { handler: handler as usize, flags, ..Action::default() };
     // SAFETY: The handler has the type that SA_SIGINFO asks for.
@@ -131,7 +135,8 @@ fn get_own_thread() -> usize {
     })
 }
 
-/// The filter has stopped a system call. The signal is synchronous, so the handler may do all that a function may.
+/// Handles a system call that the filter trapped. The signal is synchronous, so this handler need not be
+/// async-signal-safe.
 unsafe extern "C" fn on_trap(_signal: c_int, _info: usize, context: *mut Context) {
     // SAFETY: The kernel passes the registers of the call, and restores them from here.
     let context = unsafe { &mut *context };
@@ -143,7 +148,7 @@ unsafe extern "C" fn on_trap(_signal: c_int, _info: usize, context: *mut Context
     };
 }
 
-/// A loop without any call, as on an atomic or on `try_recv`, would keep the baton from the thread that it waits for.
+/// Handles a watchdog tick. Interrupts the running thread if it has not called the shim for `MAX_SILENT_TICKS`.
 extern "C" fn on_tick(_signal: c_int, _info: usize, _context: *mut Context) {
     static SILENT_TICKS: AtomicUsize = AtomicUsize::new(0);
     if gate::take_progress() {
@@ -153,12 +158,14 @@ extern "C" fn on_tick(_signal: c_int, _info: usize, _context: *mut Context) {
     }
 }
 
-/// Comes from `on_tick`, or from the simulator if the process sleeps within a turn. Any thread may get it.
+/// Handles SIGURG, which means that the node is stuck. `on_tick` sends it, and so does the simulator if the process
+/// blocks during a turn. Any thread may receive the signal, and forwards it to the running one.
 extern "C" fn on_stall(_signal: c_int, _info: usize, _context: *mut Context) {
     if get_own_thread() != RUNNING_THREAD.load(Ordering::Relaxed) {
         return interrupt_running_thread();
     }
-    // The thread was in the program's code, so it holds no lock of the shim or of libc's allocator.
+    // Give up only if the thread was running the program's code. It then holds no lock of the shim or of libc's
+    // allocator.
     if let Some(_entry) = gate::enter() {
         unsupported::give_up("loops without any call");
     }
@@ -172,7 +179,7 @@ fn interrupt_running_thread() {
     };
 }
 
-/// Rust aborts with this instruction where it cannot call libc.
+/// Handles SIGILL. Rust aborts with an illegal instruction where it cannot call libc's `abort`.
 extern "C" fn on_illegal_instruction(signal: c_int, _info: usize, _context: *mut Context) {
     match gate::enter() {
         Some(_entry) => die(signal),
@@ -180,8 +187,8 @@ extern "C" fn on_illegal_instruction(signal: c_int, _info: usize, _context: *mut
     }
 }
 
-/// libc's version may block all signals, and so the filter's. If the shim itself aborts, the simulator loses the
-/// process, and does not blame the node.
+/// Replaces libc's `abort`, which may block all signals, including the filter's SIGSYS. If the shim itself aborts, we
+/// exit without a reply, so the simulator does not blame the node.
 #[no_mangle]
 extern "C" fn abort() -> ! {
     match gate::enter() {
@@ -190,8 +197,8 @@ extern "C" fn abort() -> ! {
     }
 }
 
-/// std reports a stack overflow from a handler on a stack that is too small for the shim. Only one thread runs, so all
-/// can share a larger one.
+/// Substitutes a larger signal stack. std's stack overflow handler runs on this stack, and the one that std allocates
+/// is too small for the shim. All threads can share ours, because only one runs at a time.
 #[no_mangle]
 unsafe extern "C" fn sigaltstack(new: Option<&SignalStack>, old: *mut SignalStack) -> c_int {
     static START: OnceLock<usize> = OnceLock::new();

@@ -10,13 +10,13 @@ use crate::{fork_server, node, recording, turns, unsupported};
 #[link_section = ".init_array"]
 static CONSTRUCTOR: unsafe extern "C" fn(c_int, *const *const c_char) = start;
 
-/// Returns only in a node, at the start of its first turn.
+/// Runs the fork server. Returns only in a forked node, at the start of its first turn.
 unsafe extern "C" fn start(_count: c_int, arguments: *const *const c_char) {
     let Some(settings) = Settings::read() else { return };
     // SAFETY: glibc passes `argv` to each constructor.
     unsafe { process::restart_at_fixed_addresses(arguments) };
     Settings::hide();
-    // The simulator quotes the last line of a server that has failed.
+    // Print a panic on one line, because the simulator quotes only the last line of a failed server's stderr.
     std::panic::set_hook(Box::new(|panic| eprintln!("the shim {}", panic.to_string().replace('\n', " "))));
     if let Err(error) = allocator::map_heap() {
         eprintln!("the addresses for its heap cannot be reserved: {error}");

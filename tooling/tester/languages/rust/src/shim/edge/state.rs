@@ -1,4 +1,4 @@
-//! Hashes the program's state, for `idling.rs`.
+//! Hashes the program's registers and memory, so that `idling.rs` can detect a loop that repeats the same state.
 
 use std::cell::Cell;
 use std::ffi::c_int;
@@ -21,8 +21,8 @@ thread_local! {
     static STACK: Cell<Option<(usize, usize)>> = const { Cell::new(None) };
 }
 
-/// Hashes all that the program keeps across this call of the shim. Returns `None` on a stack that is not the thread's
-/// own, such as a coroutine's.
+/// Hashes the calling thread's position, callee-saved registers and stack. Returns `None` if the program is not
+/// running on the thread's own stack, as in a stackful coroutine.
 pub fn hash_thread() -> Option<u64> {
     let caller = unwind::find_caller()?;
     let stack = find_stack()?;
@@ -34,7 +34,7 @@ pub fn hash_thread() -> Option<u64> {
     Some(unsafe { hash_range(hash, caller.stack_pointer..stack.end) })
 }
 
-/// Hashes the statics, the thread's thread-locals, and the blocks that `heap.rs` has given out.
+/// Hashes the static variables, the current thread's thread-locals, and all blocks that `heap.rs` has allocated.
 pub fn hash_memory(heap: &Heap) -> u64 {
     let executable = images::executable();
     // SAFETY: The call has no precondition. On x86-64, the executable's thread-locals end at the handle.
@@ -54,7 +54,8 @@ fn find_stack() -> Option<Range<usize>> {
 
 fn read_stack() -> Option<(usize, usize)> {
     let mut attributes = Attributes::default();
-    let (mut start, mut size) = (0, 0);
+    let mut start = 0;
+    let mut size = 0;
     // SAFETY: The attributes are used only once libc has initialised them.
     let handle = unsafe {
         if threads::pthread_getattr_np(pthread_self(), attributes.as_mut_ptr().cast()) != 0 {
@@ -64,7 +65,8 @@ fn read_stack() -> Option<(usize, usize)> {
         pthread_attr_destroy(&mut attributes);
         pthread_self()
     };
-    // The handle points to libc's record at the end of the stack, into which the kernel writes the current processor.
+    // Exclude libc's thread descriptor, which the handle points to. It lies at the end of the stack, and the kernel
+    // writes the current CPU's number into it.
     let end = if (start..start + size).contains(&handle) { handle } else { start + size };
     Some((start, end))
 }

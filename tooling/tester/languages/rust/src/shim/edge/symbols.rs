@@ -1,7 +1,7 @@
-//! Finds the functions and source lines of an address, with the reader of debug information in the shim's own std.
+//! Resolves an address to functions and source lines, using the debug information reader in the shim's own std.
 //!
-//! That reader is reachable only through `Backtrace`. So the linker redirects the calls with which std walks the stack
-//! (see `shim.ts`), and std sees a stack that consists of the one address.
+//! std exposes that reader only through `Backtrace`. So we have the linker redirect the unwinder functions that std
+//! calls (see `shim.ts`). Our replacements present a fake stack that contains just the one address.
 
 use std::backtrace::Backtrace;
 use std::ffi::{c_int, c_void};

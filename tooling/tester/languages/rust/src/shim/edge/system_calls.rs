@@ -1,5 +1,5 @@
-//! Decides what becomes of each system call of the program. It is emulated, or passed to the kernel because it is known
-//! to be harmless. Any other call ends the run, so that the program is tested in real time.
+//! Dispatches the program's system calls. A call is either emulated, or passed to the kernel if it is known to be
+//! harmless. Any other call ends the run, so that the program is tested in real time.
 
 use std::ffi::{c_char, CStr};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -16,7 +16,7 @@ use crate::scheduler::Event;
 use crate::turns::{self, WaitResult};
 use crate::{node, unsupported};
 
-/// These neither wait nor change anything outside of the process.
+/// These calls neither block nor change anything outside the process.
 const HARMLESS_CALLS: [i64; 22] = [
     SYS_FSTAT,
     SYS_LSEEK,
@@ -43,7 +43,7 @@ const HARMLESS_CALLS: [i64; 22] = [
     SYS_READLINK,
 ];
 
-/// Every machine seems to have 8 processors, so that tokio starts the same workers on each.
+/// We report 8 processors on every machine, so that tokio always starts the same number of workers.
 const PROCESSOR_MASK: u64 = 0xff;
 
 /// # Safety
@@ -113,7 +113,8 @@ pub unsafe fn dispatch(number: i64, arguments: Arguments) -> Outcome {
             SYS_KILL if a as u32 as usize == get_pid() => signals::raise(b as i32),
             SYS_TGKILL if a as u32 as usize == get_pid() => signals::raise(c as i32),
 
-            // Only `pthread_create` may start a thread, and only the return from its function may end it.
+            // Refuse raw thread calls. We can track a thread only if `pthread_create` starts it, and it ends by
+            // returning.
             SYS_CLONE | SYS_CLONE3 | SYS_EXIT => unsupported::refuse_call(number),
             _ if HARMLESS_CALLS.contains(&number) || UNFILTERED_CALLS.contains(&number) => perform(),
             _ => unsupported::refuse_call(number),
@@ -149,7 +150,7 @@ unsafe fn futex(word: *const AtomicU32, operation: usize, value: u32, timeout: *
 }
 
 fn open(path: &str, flags: i32, perform: impl FnOnce() -> Outcome) -> Outcome {
-    // With this file, std and num_cpus would find the machine's limit on processors.
+    // Hide this file, because std and num_cpus would read the real machine's CPU limit from it.
     if path == "/proc/self/cgroup" {
         return Err(ENOENT);
     }

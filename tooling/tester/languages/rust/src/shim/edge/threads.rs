@@ -1,7 +1,8 @@
-//! Replaces the functions that start and join threads.
+//! Replaces the pthread functions that start and join threads, so that our scheduler controls every thread.
 //!
-//! libc's own versions run as the shim's code. Whether they reuse a stack, and so allocate, depends on how far an
-//! ended thread has got, and must not affect the program's heap or sites.
+//! We run libc's originals as shim code, so that their allocations bypass the program's heap and preemption sites.
+//! Those allocations are nondeterministic: whether libc can reuse a stack depends on how far an exiting thread has
+//! got.
 
 use std::ffi::{c_int, c_void};
 use std::sync::{Arc, OnceLock};
@@ -16,10 +17,11 @@ use crate::{turns, unsupported};
 type Pointer = *mut c_void;
 type ThreadFunction = unsafe extern "C" fn(Pointer) -> Pointer;
 
-/// The shim and its signal handlers run on the program's stacks, which may have been sized to fit.
+/// Added to each thread's stack. The shim and its signal handlers run on that stack, which the program may have sized
+/// tightly.
 const EXTRA_STACK_BYTES: usize = 64 << 10;
 
-/// How often libc goes through the destructors of a thread's keys: `PTHREAD_DESTRUCTOR_ITERATIONS`.
+/// How many passes libc makes over a thread's key destructors: `PTHREAD_DESTRUCTOR_ITERATIONS`.
 const DESTRUCTOR_ROUNDS: usize = 4;
 
 extern "C" {
@@ -52,7 +54,8 @@ unsafe extern "C" fn pthread_create(
         with_larger_stack(attributes, || create(handle, attributes, run_thread, Box::into_raw(launch).cast()))
     };
     if error != 0 {
-        // All nodes' threads count against one limit, and may pile up in another way than in real time.
+        // Do not blame the node. All nodes share one thread limit, and threads may accumulate differently than in
+        // real time.
         unsupported::give_up("starts more threads than the machine allows");
     }
     // SAFETY: libc has stored the handle.
@@ -79,7 +82,8 @@ unsafe extern "C" fn pthread_detach(handle: usize) -> c_int {
     unsafe { original!(pthread_detach: fn(usize) -> c_int)(handle) }
 }
 
-/// For the main thread, libc parses `/proc/self/maps`, with allocations that depend on the lengths of paths.
+/// Runs libc's version as shim code. For the main thread, it parses `/proc/self/maps`, so its allocations depend on
+/// the lengths of paths.
 #[no_mangle]
 pub unsafe extern "C" fn pthread_getattr_np(handle: usize, attributes: Pointer) -> c_int {
     let _entry = gate::enter();
@@ -117,8 +121,8 @@ unsafe extern "C" fn run_thread(launch: Pointer) -> Pointer {
     unsafe { function(argument) }
 }
 
-/// The destructors of thread-locals run after a thread's function, and may wake other threads. So the thread keeps the
-/// baton until libc's last round of destructors.
+/// Passes the baton on in libc's last pass over the destructors. The thread must keep it until then, because the
+/// destructors of thread-locals run after the thread's function, and may wake other threads.
 extern "C" fn on_destructor_round(round: usize) {
     if round < DESTRUCTOR_ROUNDS {
         return request_destructor(round + 1);

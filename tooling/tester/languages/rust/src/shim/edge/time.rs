@@ -78,10 +78,11 @@ fn read(clock: Clock) -> Nanoseconds {
             node.has_read_wall_clock = true;
             node.effects.add("wall", &[]);
         }
-        // Programs use readings of the wall clock as ids, so that one never stops.
-        let is_stopped = matches!(clock, Clock::Monotonic) && node.running_thread().effort.stops_clock();
-        if is_stopped {
-            node.clocks.show(clock)
+        // `polling.rs` may freeze the monotonic clock. We never freeze the wall clock, because programs use it for
+        // ids.
+        let is_frozen = matches!(clock, Clock::Monotonic) && node.running_thread().effort.freezes_clock();
+        if is_frozen {
+            node.clocks.peek(clock)
         } else {
             node.clocks.read(clock)
         }

@@ -4,16 +4,16 @@ use std::ffi::{c_int, c_void};
 
 use super::images;
 
-/// Gets a return address and the unwinder's frame, and says whether to go on.
+/// Receives a return address and the unwinder's frame. Returns whether to continue the walk.
 type Visitor<'a> = &'a mut dyn FnMut(usize, *mut c_void) -> bool;
 
 /// DWARF's numbers of the registers that survive a call: rbx, rbp, and r12 to r15.
 const SAVED_REGISTERS: [c_int; 6] = [3, 6, 12, 13, 14, 15];
 
-const GO_ON: c_int = 0;
+const CONTINUE: c_int = 0;
 const STOP: c_int = 4;
 
-// `symbols.rs` has the linker wrap two of these functions, and the prefix names the original.
+// The linker redirects two of these functions to `symbols.rs`. The prefix `__real_` refers to the original.
 #[allow(improper_ctypes)] // The unwinder only passes the visitor on.
 extern "C" {
     fn __real__Unwind_Backtrace(
@@ -63,10 +63,10 @@ extern "C" fn visit_frame(frame: *mut c_void, visitor: &mut Visitor) -> c_int {
     let mut is_interrupted = 0;
     // SAFETY: The frame comes from the unwinder.
     let address = unsafe { _Unwind_GetIPInfo(frame, &mut is_interrupted) };
-    // A return address is looked up one byte earlier, in its call. But a frame that a signal has interrupted stands at
-    // its own instruction, and the one before may belong to any other line.
+    // Symbol lookup subtracts 1 from a return address, to land inside the call instruction. A frame that a signal
+    // interrupted already points at the right instruction, so add 1 to compensate.
     if visitor(address + usize::from(is_interrupted != 0), frame) {
-        GO_ON
+        CONTINUE
     } else {
         STOP
     }
