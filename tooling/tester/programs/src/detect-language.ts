@@ -9,7 +9,9 @@ import { PYTHON } from "@gossip-glomers/python";
 import { RUST } from "@gossip-glomers/rust";
 import { isFolder } from "@gossip-glomers/trace/file-system";
 
-/** Every language except JavaScript, which is the default. The first one that recognises a path gets it. */
+/**
+ * Every language except JavaScript, which is the default. We use the first language that recognises a path.
+ */
 const RUNTIMES: readonly Runtime[] = [PYTHON, GO, RUST];
 
 export const LANGUAGES: readonly Language[] = [...RUNTIMES, JAVASCRIPT];
@@ -40,7 +42,7 @@ export async function detectRuntime(entry: string): Promise<Runtime> {
 
 function detectByPath(path: string): Runtime | null {
   const runtime = RUNTIMES.find((each) => each.isProgram(path)) ?? null;
-  // A folder with both a crate and a JavaScript node belongs to the node.
+  // If a folder contains both a crate and a JavaScript node, prefer the JavaScript node.
   return runtime === RUST && isFolder(path) && hasJavaScriptNode(path) ? null : runtime;
 }
 

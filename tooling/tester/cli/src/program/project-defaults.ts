@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import { OptionReader, workloadNames } from "@gossip-glomers/engine";
 import { guessProgram, NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
 import { type Candidate, forChallenge } from "@gossip-glomers/programs/find/discovery/candidate";
-import { hasWorkloadSigns } from "@gossip-glomers/programs/find/discovery/code-signs";
+import { canDetectWorkload } from "@gossip-glomers/programs/find/discovery/code-traits";
 import { findPrograms } from "@gossip-glomers/programs/find/discovery/find-programs";
 import { identifyTemplate, type Template } from "@gossip-glomers/programs/find/discovery/template";
 import { Folder } from "@gossip-glomers/programs/find/folder";
@@ -116,7 +116,7 @@ function selectWorkload({ template, node }: Project): string | null {
   // If the node handles no workload yet, use the workloads that its code mentions. For example, a fresh
   // `--empty` template names its request types, but does not implement them.
   const shown = node.workloads.length > 0 ? node.workloads : node.mentionedWorkloads;
-  if (original !== undefined && (!hasWorkloadSigns(original) || shown.includes(original))) return original;
+  if (original !== undefined && (!canDetectWorkload(original) || shown.includes(original))) return original;
   const [handled = null, ...others] = node.workloads;
   return others.length === 0 ? handled : null;
 }

@@ -73,9 +73,10 @@ function listProgramPaths({ args }: Executable, directory: string): readonly str
 }
 
 /**
- * Returns the command that starts a script's copy. If the temporary directory is mounted with `noexec`, the kernel
- * refuses to start the copy, so we pass it to the interpreter in its shebang as the kernel would. The script still
- * cannot execute other files of the copy, unless the user sets `TMPDIR` to another folder.
+ * Returns the command that starts a script's copy. If the temporary directory is mounted with `noexec`, the
+ * kernel refuses to start the copy, so we pass it to the interpreter in its shebang as the kernel would. The
+ * script still cannot execute other files of the copy. The remedy is to set `TMPDIR` to a folder that allows
+ * execution.
  */
 export function planStartOfCopy(file: string, args: readonly string[]): Pick<Executable, "file" | "args"> {
   try {

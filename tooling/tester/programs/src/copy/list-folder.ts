@@ -1,4 +1,7 @@
-/** Lists what a copy of the user's folder must contain, and what an existing copy does contain. */
+/**
+ * Lists the entries that a copy of the user's folder must contain, and the entries that an existing copy
+ * contains. Comparing the two listings shows which entries to update.
+ */
 import { existsSync, lstatSync, readlinkSync, realpathSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
@@ -20,7 +23,7 @@ const CACHE_NAME = ".cache";
 
 const LIBRARY = /\.(jar|node|dylib|so[.\d]*)$/;
 
-/** A path such as `/dev/stderr` leads to another file in each process. */
+/** A path such as `/dev/stderr` leads to a different file in each process, so we never copy its target. */
 const PER_PROCESS_PATH = /^\/(dev|proc)\//;
 
 /** Two entries at one path have the same `stamp` only if the entry has not changed in between. */
@@ -33,17 +36,22 @@ export type Entry = { readonly stamp: string } & (
 /** Keyed by absolute path. A folder precedes its entries. */
 export type Listing = ReadonlyMap<string, Entry>;
 
-/** A copy ignores a folder's permissions, so an update never replaces a folder whose entries it keeps. */
+/**
+ * The stamp omits a folder's permissions, so that an update never replaces a folder whose entries it keeps.
+ */
 const FOLDER: Entry = { kind: "folder", stamp: "folder" };
 
-/** What one path contributes to a listing. */
-interface Reading {
+/**
+ * The result of reading one path during a walk: the entries to add to the listing, and the paths to read
+ * next.
+ */
+interface PathContents {
   readonly entries: readonly (readonly [string, Entry])[];
-  /** The paths in it that remain to be read. */
+  /** The paths below this one that remain to be read. */
   readonly children: readonly string[];
 }
 
-const NOTHING: Reading = { entries: [], children: [] };
+const NOTHING: PathContents = { entries: [], children: [] };
 
 type Entries = AsyncIterable<readonly [string, Entry]>;
 
@@ -56,7 +64,7 @@ export async function listOriginals({ folder, omitted }: CopyPlan): Promise<List
   return listing;
 }
 
-/** Yields what a complete copy of `project` contains at and below `top`. */
+/** Yields the entries that a complete copy of `project` contains at and below `top`. */
 export function walkOriginals(top: string, project: string): Entries {
   return walk([top], (path) => readOriginal(path, project));
 }
@@ -73,7 +81,10 @@ export function isCopied(file: string, folder: string): boolean {
   return parents.every((parent) => chooseTreatment(parent, listNames(parent)) === "copy");
 }
 
-/** Folders that Git ignores are copied too, because a node's `data` folder is usually one of them. */
+/**
+ * Decides how a subfolder appears in the copy. Folders that Git ignores are copied too, because a node's
+ * `data` folder is usually one of them.
+ */
 function chooseTreatment(
   folder: string,
   names: readonly string[],
@@ -86,7 +97,7 @@ function chooseTreatment(
   return isGenerated || name === ".git" ? "link" : "copy";
 }
 
-async function* walk(tops: readonly string[], read: (path: string) => Promise<Reading>): Entries {
+async function* walk(tops: readonly string[], read: (path: string) => Promise<PathContents>): Entries {
   const paths = [...tops];
   // The iterator also visits the paths that the loop appends.
   for (const path of paths) {
@@ -108,7 +119,7 @@ async function listChildren(folder: string): Promise<readonly string[]> {
   return (await readNames(folder)).map((name) => join(folder, name));
 }
 
-async function readCopy(path: string): Promise<Reading> {
+async function readCopy(path: string): Promise<PathContents> {
   const entry = ifAccessible(() => readEntry(path));
   if (entry === undefined) return NOTHING;
   if (entry.kind !== "folder") return toLeaf(path, entry);
@@ -116,8 +127,8 @@ async function readCopy(path: string): Promise<Reading> {
   return { entries: [[path, { kind: "folder", stamp }]], children: await listChildren(path) };
 }
 
-/** Returns what the copy of `project` has in place of `path`. */
-export async function readOriginal(path: string, project: string): Promise<Reading> {
+/** Returns the entries that represent `path` in the copy of `project`. */
+export async function readOriginal(path: string, project: string): Promise<PathContents> {
   const entry = path === project ? FOLDER : ifAccessible(() => readEntry(path));
   if (entry === undefined) return NOTHING;
   if (entry.kind !== "folder") return toLeaf(path, adaptForCopy(path, entry, project));
@@ -134,7 +145,7 @@ export async function readOriginal(path: string, project: string): Promise<Readi
   }
 }
 
-function toLeaf(path: string, entry: Entry): Reading {
+function toLeaf(path: string, entry: Entry): PathContents {
   return { entries: [[path, entry]], children: [] };
 }
 
@@ -144,7 +155,7 @@ function toLeaf(path: string, entry: Entry): Reading {
  *
  * @param copied - the entries to copy instead
  */
-function linkPackages(packages: string, project: string, copied: readonly string[]): Reading {
+function linkPackages(packages: string, project: string, copied: readonly string[]): PathContents {
   const workspaceLinks = findWorkspaceLinks(packages, project);
   const shims = listWorkspaceShims(packages, project);
   const exceptions = [...copied, ...shims, ...workspaceLinks.keys()];
@@ -178,6 +189,7 @@ function createLink(target: string): Entry {
   return { kind: "link", target, stamp: `link ${target}` };
 }
 
+/** Adjusts a symbolic link, so that a write through the copied link does not change the user's files. */
 function adaptForCopy(path: string, entry: Entry, folder: string): Entry {
   if (entry.kind !== "link" || entry.target === path) return entry;
   const target = resolve(dirname(path), entry.target);

@@ -22,7 +22,10 @@ interface Candidate extends Record<Unit, number> {
   readonly hugeFiles: string[];
 }
 
-/** The folders that exceed a limit, with their modification times. A command plans a copy for each part. */
+/**
+ * Caches the folders that exceed a limit, keyed by path and modification time. A command plans a copy for
+ * each part, and would otherwise measure them again.
+ */
 const oversizedFolders = new Set<string>();
 
 /** Returns the folder that a copy for `directory` covers. */
@@ -44,7 +47,7 @@ export async function planCopy(
   const targets = programPaths.map((path) => ifAccessible(() => realpathSync(path)) ?? path);
   const requiredPaths = [directory, ...programPaths, ...targets];
   const candidates: Candidate[] = [];
-  const looseFiles: string[] = [];
+  const omittedDataFiles: string[] = [];
 
   const paths = [folder];
   // The iterator also visits the paths that the loop appends.
@@ -56,9 +59,9 @@ export async function planCopy(
       continue;
     }
     const { children } = await readOriginal(path, folder);
-    const surplus = new Set(children.length > LIMITS.entries ? listDataFiles(path) : []);
+    const dataFiles = new Set(children.length > LIMITS.entries ? listDataFiles(path) : []);
     for (const child of children) {
-      if (surplus.has(child) && !requiredPaths.includes(child)) looseFiles.push(child);
+      if (dataFiles.has(child) && !requiredPaths.includes(child)) omittedDataFiles.push(child);
       else paths.push(child);
     }
   }
@@ -67,23 +70,32 @@ export async function planCopy(
   const dropped = new Set(candidates).difference(new Set(fitting));
   const omitted = [...dropped].map(({ path }) => path);
   const hugeFiles = fitting.flatMap((candidate) => candidate.hugeFiles);
-  return { folder, directory, omitted: new Set([...omitted, ...hugeFiles, ...looseFiles]) };
+  return { folder, directory, omitted: new Set([...omitted, ...hugeFiles, ...omittedDataFiles]) };
 }
 
-/** Plans the copy for `--module`. A module outside the workspace cannot follow its links, and needs no copy of it. */
+/**
+ * Plans the copy for `--module`. If the module is outside the workspace, the copy covers only `directory`,
+ * because such a module cannot reach the workspace's packages.
+ */
 export function planModuleCopy(directory: string, entry: string): Promise<CopyPlan> {
   const project = findCopiedFolder(directory);
   return planCopy(directory, [entry], isWithin(realpathSync(entry), project) ? project : directory);
 }
 
-/** If one folder has too many files, these go first. Each is smaller than a subfolder, which may contain code. */
+/**
+ * Lists the data files directly inside a folder. If the folder has too many entries, we omit these files
+ * first. Otherwise we would omit its subfolders, which are larger but may contain code.
+ */
 function listDataFiles(folder: string): readonly string[] {
   const isData = (name: string): boolean => !name.startsWith(".") && !isSource(name) && !isManifest(name);
   const files = listEntries(folder).filter((entry) => entry.isFile() && isData(entry.name));
   return files.map(({ name }) => join(folder, name));
 }
 
-/** Stops at the first limit, so that the time does not grow with the folder. */
+/**
+ * Counts the entries and bytes at and below `path`. Stops once a limit is exceeded, so that a huge folder
+ * takes no longer.
+ */
 async function measure(path: string, project: string): Promise<Candidate> {
   const stamp = `${path} ${statIfPresent(path)?.mtimeMs}`;
   const oversized = { path, entries: Infinity, bytes: Infinity, hugeFiles: [] };

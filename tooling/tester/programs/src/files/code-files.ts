@@ -2,11 +2,11 @@
 import { dirname, join } from "node:path";
 import { isWithin, listProjectFiles } from "@gossip-glomers/host/files/project-files";
 import { createSourceTree, isSource, readSource } from "@gossip-glomers/host/files/source-tree";
-import { mentionsProtocol } from "../find/discovery/code-signs.ts";
+import { mentionsProtocol } from "../find/discovery/code-traits.ts";
 import { listTemplateFiles } from "../find/discovery/template.ts";
 
 /** Folders with third-party code or tests. */
-export const FOREIGN_FOLDERS: RegExp = /(^|\/)(vendor|third_party|deps|tests?|__tests__|testdata)\//;
+export const VENDOR_OR_TEST_FOLDERS: RegExp = /(^|\/)(vendor|third_party|deps|tests?|__tests__|testdata)\//;
 
 const RETIRED_FOLDERS = /(^|\/)(archived?|backups?|old)\//;
 
@@ -34,15 +34,17 @@ function speaksProtocol(root: string, files: readonly string[]): boolean {
 
 /** Excludes third-party code, tests, backups and Maelstrom's demos. */
 export function selectLiveFiles(files: readonly string[]): readonly string[] {
-  return omitMaelstrom(files).filter((path) => !FOREIGN_FOLDERS.test(path) && !RETIRED_FOLDERS.test(path));
+  return omitMaelstrom(files).filter(
+    (path) => !VENDOR_OR_TEST_FOLDERS.test(path) && !RETIRED_FOLDERS.test(path),
+  );
 }
 
 /** Excludes the demos and docs of a Maelstrom release, which many users unpack in their repository. */
 export function omitMaelstrom(files: readonly string[]): readonly string[] {
   const demos = files.filter((path) => /(^|\/)demo\/ruby\/echo\.rb$/.test(path));
-  const foreign = demos.flatMap((path) => {
+  const releasePaths = demos.flatMap((path) => {
     const maelstrom = dirname(dirname(dirname(path)));
     return ["demo", "doc", "README.md"].map((name) => join(maelstrom, name));
   });
-  return files.filter((path) => !foreign.some((prefix) => isWithin(path, prefix)));
+  return files.filter((path) => !releasePaths.some((prefix) => isWithin(path, prefix)));
 }

@@ -8,10 +8,13 @@ export const MAX_SOURCES = 1_000;
 /** Vendored libraries are not searched, because they are large and never refer to the project's files. */
 export const VENDORED: RegExp = /(^|\/)(vendor|third[_-]party|deps)\//;
 
-/** A command asks several times. Only this answer is cached, because a small project may grow during a watch. */
+/**
+ * Caches the projects found to be large, because a command checks several times. Small projects are not
+ * cached, because they may grow in watch mode.
+ */
 const largeProjects = new Set<string>();
 
-/** Stops at the first limit, so the time does not grow with the project. */
+/** Stops counting once a limit is exceeded, so that a huge project takes no longer. */
 export function isLargeProject(root: string): boolean {
   if (largeProjects.has(root)) return true;
   let fileCount = 0;

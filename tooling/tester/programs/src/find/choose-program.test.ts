@@ -38,7 +38,7 @@ const BROADCAST = '"broadcast_ok"';
 const GO_NODE = `package main\nfunc main() { reply(${BROADCAST}) }`;
 const RUN_3C = "maelstrom test -w broadcast --node-count 5 --nemesis partition --bin";
 
-describe("the owner's command", () => {
+describe("the user's command", () => {
   const programs = { "first/main.go": GO_NODE, "second/main.go": GO_NODE, "broadcast/main.go": GO_NODE };
 
   it.each<[evidence: string, files: Files]>([
@@ -125,7 +125,7 @@ describe("the owner's command", () => {
     expect(choose("3c", files)).toBe(extension === "py" ? "--module bin/mine" : "--bin bin/mine");
   });
 
-  it("only offers a target of the Makefile, and a script that shows no sign of a node", () => {
+  it("only offers a target of the Makefile, and a script that does not look like a node", () => {
     expect(choose("3c", { "a.c": BROADCAST, Makefile: `t:\n\t${RUN_3C} out/a` })).toEqual(["out/a"]);
     expect(choose("3c", { "go.sh": "#!/bin/sh", "README.md": `${RUN_3C} ./go.sh` })).toEqual(["go.sh"]);
   });
@@ -235,7 +235,7 @@ describe("the node of a project from glomers new", () => {
     expect(choose("3d", files)).toBe(`--module ${folder}node.mjs`);
   });
 
-  it("yields to the owner's command although its README has one for the same part", () => {
+  it("yields to the user's command although its README has one for the same part", () => {
     const files = {
       "node.mjs": TITLE + BROADCAST,
       "README.md": `${RUN_3C} mine/node.mjs`,
@@ -253,7 +253,7 @@ describe("the node of a project from glomers new", () => {
     expect(choose("3c", { ...command, ...halfWritten })).toBe("--module node.mjs");
   });
 
-  it("gets the arguments of the owner's command", () => {
+  it("gets the arguments of the user's command", () => {
     const files = { "node.mjs": TITLE + BROADCAST, "run.sh": `${RUN_3C} node.mjs -- gossip` };
     expect(choose("3c", files)).toBe("--module node.mjs -- gossip");
   });

@@ -134,7 +134,8 @@ export function guessProgram(flags: ProgramFlags, goal: Goal, folder: Folder): C
   const isClear = contenders.length === 1 && best?.candidate.isNode === true && !best.isDoubtful;
   const { templates } = folder.contents;
   const winner = isClear ? best : findDefaultProgram(ranked, contenders, templates);
-  if (winner === undefined || isStranger(winner.candidate, folder.contents)) return { ranked, contenders };
+  if (winner === undefined || mayBeUntrusted(winner.candidate, folder.contents))
+    return { ranked, contenders };
   const { candidate, args, evidence } = winner;
   const guess = { candidate, evidence, isTemplate: templates.has(candidate.entry) };
   return { ...applyFlags(selectLaunch(candidate, flags.build), args, flags), origin: "guessed", guess };
@@ -144,22 +145,23 @@ export function guessProgram(flags: ProgramFlags, goal: Goal, folder: Folder): C
  * Whether the program is in a subfolder of a home directory, where it may be a download or someone else's
  * project.
  */
-function isStranger({ entry }: Candidate, { isProject, templates }: FolderContents): boolean {
+function mayBeUntrusted({ entry }: Candidate, { isProject, templates }: FolderContents): boolean {
   return !isProject && entry.includes("/") && templates.get(entry)?.folder !== ".";
 }
 
+/** Lists the programs that tie for first place, among those with any evidence. */
 function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgram[] {
   const supported = ranked.filter(
     ({ candidate, evidence }) => evidence !== null && (candidate.isNode || evidence.kind === "command"),
   );
   const [best] = supported;
   if (best === undefined) return [];
-  const level = supported.filter((program) => compareScores(program, best) === 0);
-  if (best.evidence?.kind !== "name alone") return level;
+  const tied = supported.filter((program) => compareScores(program, best) === 0);
+  if (best.evidence?.kind !== "name alone") return tied;
   // The top program matches by name only, so it could be just a helper tool. Also include the highest-ranked
   // program that has other evidence.
   const handler = supported.find(({ evidence }) => evidence?.kind !== "name alone");
-  return handler === undefined ? level : [...new Set([handler, ...level])];
+  return handler === undefined ? tied : [...new Set([handler, ...tied])];
 }
 
 /**
@@ -173,12 +175,12 @@ function findDefaultProgram(
   templates: FolderContents["templates"],
 ): RankedProgram | undefined {
   if (contenders.length > 0) return undefined;
-  const own = ranked.find(({ candidate }) => templates.get(candidate.entry)?.folder === ".");
-  if (own !== undefined) return own;
-  const [latest, ...level] = ranked.filter(
+  const templateNode = ranked.find(({ candidate }) => templates.get(candidate.entry)?.folder === ".");
+  if (templateNode !== undefined) return templateNode;
+  const [latest, ...tied] = ranked.filter(
     ({ score }) => score.isLatest && score.isNode && score.handlesWorkload,
   );
-  if (latest !== undefined && level.length === 0) return { ...latest, evidence: { kind: "earlier part" } };
+  if (latest !== undefined && tied.length === 0) return { ...latest, evidence: { kind: "earlier part" } };
   const nodes = ranked.filter(
     ({ candidate }) => candidate.isNode && (candidate.canReply || candidate.workloads.length > 0),
   );
@@ -200,16 +202,16 @@ function recallProgram(goal: Goal, folder: Folder): Subject | null {
   if (exact !== undefined) return exact.subject;
   const carried = programs.find(({ subject }) => !claimsAnotherPart(subject, goal))?.subject;
   if (carried === undefined || goal.part === null) return carried ?? null;
-  const own = listContenders(rankPrograms(folder.contents, goal)).filter(
+  const partPrograms = listContenders(rankPrograms(folder.contents, goal)).filter(
     ({ isForThisPart }) => isForThisPart,
   );
   const paths = [carried.file, ...listPaths(carried)].map(normalize);
-  const isOwn = own.some(
+  const isCarriedForPart = partPrograms.some(
     ({ candidate: { entry, launch, fallback } }) =>
       [launch, fallback ?? launch].some(({ start }) => paths.includes(start.file)) ||
       paths.some((path) => isWithin(entry, path)),
   );
-  return own.length === 0 || isOwn ? carried : null;
+  return partPrograms.length === 0 || isCarriedForPart ? carried : null;
 }
 
 function claimsAnotherPart(subject: Subject, goal: Goal): boolean {
@@ -229,13 +231,14 @@ function chooseByOptions(
   folder: Folder,
 ): ChosenProgram {
   const { args, env, ...program } = options;
-  const own = { options: program, start: { kind: program.kind, file: program.file }, build: null };
-  const launch = findLaunch(program, folder) ?? own;
+  const direct = { options: program, start: { kind: program.kind, file: program.file }, build: null };
+  const launch = findLaunch(program, folder) ?? direct;
   return { ...applyFlags(withEnv(launch, env), args, flags), origin, guess: null };
 }
 
 /** Finds how to build and start a program that is named by its source, as in `--bin src/bin/echo.rs`. */
 function findLaunch(options: ProgramOptions, folder: Folder): Launch | undefined {
+  // Discovery can have planned only a `make` command, or the build of a source that cannot be started directly.
   const mayBePlanned =
     options.build?.startsWith("make") ?? (isSource(options.file) && !folder.isProgram(options.file));
   if (options.kind === "module" || !mayBePlanned) return undefined;
@@ -255,10 +258,10 @@ function findLaunch(options: ProgramOptions, folder: Folder): Launch | undefined
  */
 export function applyFlags(
   launch: Launch,
-  ownArgs: readonly string[],
+  defaultArgs: readonly string[],
   flags: ProgramFlags,
 ): Pick<ChosenProgram, "subject" | "entry" | "build"> {
-  const args = flags.args.length > 0 ? flags.args : ownArgs;
+  const args = flags.args.length > 0 ? flags.args : defaultArgs;
   const env = { ...launch.options.env, ...flags.env };
   const settings = { args, ...(Object.keys(env).length > 0 && { env }) };
   if (flags.build !== null) {

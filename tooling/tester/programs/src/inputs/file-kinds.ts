@@ -25,7 +25,10 @@ export const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
 /** Logs and backups. These are not inputs, because they change without the user editing them. */
 export const BY_PRODUCTS = /(\.log|~)$/;
 
-/** Git may ignore a source because it is private or generated. Build output is no input. */
+/**
+ * Whether a file that Git ignores still counts as a source. It may be private or generated code. Files in
+ * build output folders do not count.
+ */
 export function isIgnoredSource(name: string): boolean {
   return isSource(name) && !OUTPUT_FOLDERS.test(name);
 }

@@ -41,23 +41,23 @@ export function listOtherEntries({ subject, root, path }: InputScope, disk: Disk
  * The words that must appear in code that imports a given file. The file's name is required. The folder's
  * name is required only if the importer is outside that folder.
  */
-export interface ImportSigns {
+export interface ImportWords {
   readonly folder: string;
   readonly fileWords: readonly string[];
   readonly folderWords: readonly string[];
 }
 
 /** Returns null for a Go program, because Go cannot import a `main`. */
-export function getImportSigns(entry: string): ImportSigns | null {
+export function getImportWords(entry: string): ImportWords | null {
   if (entry.endsWith(".go")) return null;
   const folder = dirname(entry);
   const fileWords = isFolderModule(entry) ? [] : splitWords(getStem(entry));
   return { folder, fileWords, folderWords: splitWords(basename(folder)) };
 }
 
-export function mayImport(importer: string, { hasWord }: Mentions, signs: ImportSigns): boolean {
-  if (!signs.fileWords.every(hasWord)) return false;
-  return isWithin(importer, signs.folder) || signs.folderWords.every(hasWord);
+export function mayImport(importer: string, { hasWord }: Mentions, importWords: ImportWords): boolean {
+  if (!importWords.fileWords.every(hasWord)) return false;
+  return isWithin(importer, importWords.folder) || importWords.folderWords.every(hasWord);
 }
 
 function splitWords(name: string): readonly string[] {

@@ -13,7 +13,10 @@ import { parseConfig } from "./parse-config.ts";
 /** Matches misnamed config files. For example, Notepad appends `.txt`, and Windows ignores case. */
 const NEAR_NAME = /^glomers\.json(c|5|\.txt)?$/i;
 
-/** Starts the variables for the file's credentials. All nodes inherit them, so they must not be named like a node's own. */
+/**
+ * The prefix of the environment variables that hold the credentials from `glomers.json`. All nodes inherit
+ * these variables, so the prefix keeps them from overriding a node's own.
+ */
 const VARIABLE_PREFIX = "CONFIG_";
 
 /**

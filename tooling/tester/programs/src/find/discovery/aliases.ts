@@ -1,7 +1,7 @@
 /** Lets the search for programs follow the `paths` and `baseUrl` of a `tsconfig.json`. */
 import { dirname, join, relative } from "node:path";
 import { listAliases, type TsconfigCache } from "@gossip-glomers/javascript/compile/tsconfig";
-import type { SourceText } from "./code-signs.ts";
+import type { SourceText } from "./code-traits.ts";
 import { JAVASCRIPT } from "./script-launch.ts";
 
 const BARE_SPECIFIER = /(?<=\b(?:from|import|require)[\s(]{0,2}["'])[^"'\n./][^"'\n]*(?=["'])/g;

@@ -1,8 +1,8 @@
 import { type Launch, withEnv } from "@gossip-glomers/host/build/launch";
-import type { CodeSigns } from "./code-signs.ts";
+import type { CodeTraits } from "./code-traits.ts";
 
 /** A program that was found in a folder. */
-export interface Candidate extends CodeSigns {
+export interface Candidate extends CodeTraits {
   /** The file in which the program starts, relative to the folder. */
   readonly entry: string;
   readonly launch: Launch;

@@ -7,7 +7,7 @@ import { isWorkspace, listBinaries, MANIFEST } from "@gossip-glomers/rust/cargo/
 import { tryCargoBinary } from "@gossip-glomers/rust/cargo/find-binary";
 import { planProcessLaunch } from "@gossip-glomers/rust/cargo/plan-build";
 import type { Candidate } from "./candidate.ts";
-import { canReply, readCodeSigns, readFileSigns, type SourceText } from "./code-signs.ts";
+import { canReply, readCodeTraits, readFileTraits, type SourceText } from "./code-traits.ts";
 
 const MODULE_DECLARATION = /\bmod\s+\w+\s*;|\binclude!/;
 
@@ -43,27 +43,27 @@ function findCratePrograms(
   const entries = new Set(binaries.map(({ entry }) => relative(root, entry)));
   const workspaceFiles = rustFiles.filter(({ path }) => isWithin(path, workspace));
   const modules = workspaceFiles.filter(({ path }) => isWithin(path, folder) && !entries.has(path));
-  const workspaceSigns = workspaceFiles.map(readFileSigns);
-  const workspaceHasProtocol = workspaceSigns.some(({ isNode }) => isNode);
+  const workspaceTraits = workspaceFiles.map(readFileTraits);
+  const workspaceHasProtocol = workspaceTraits.some(({ isNode }) => isNode);
   return binaries.map((binary) => {
     const entry = relative(root, binary.entry);
     const text = readSource(tree, entry);
     const hasModules = MODULE_DECLARATION.test(text);
     const usesOtherCode = hasModules || OUTWARD_PATH.test(text);
-    const signs = readCodeSigns({ path: entry, text }, usesOtherCode ? modules : []);
+    const traits = readCodeTraits({ path: entry, text }, usesOtherCode ? modules : []);
     // If the crate has several binaries, detect each binary's workloads from its entry file alone. The shared
     // library would mislead us, because it declares every binary's messages.
-    const isShownByEntry = binaries.length > 1 && !hasModules && signs.entryWorkloads.length > 0;
+    const isShownByEntry = binaries.length > 1 && !hasModules && traits.entryWorkloads.length > 0;
     // Check that `--module ENTRY` finds this binary. The lookup fails if the manifest declares an entry file
     // outside the crate's folder.
     const isNamedByEntry = tryCargoBinary(binary.entry, root)?.folder === binary.folder;
     return {
-      ...signs,
-      workloads: isShownByEntry ? signs.entryWorkloads : signs.workloads,
-      // Search the whole workspace for signs of the protocol. This crate may lack the text `init_ok`, because
+      ...traits,
+      workloads: isShownByEntry ? traits.entryWorkloads : traits.workloads,
+      // Search the whole workspace for mentions of the protocol. This crate may lack the text `init_ok`, because
       // Serde derives it from `InitOk`. The message envelope may also be defined in another crate.
-      isNode: signs.isNode || workspaceHasProtocol,
-      canReply: signs.canReply || (usesOtherCode && canReply(workspaceSigns)),
+      isNode: traits.isNode || workspaceHasProtocol,
+      canReply: traits.canReply || (usesOtherCode && canReply(workspaceTraits)),
       entry,
       launch: planProcessLaunch(binary, root),
       fallback: null,

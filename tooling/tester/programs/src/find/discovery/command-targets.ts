@@ -6,11 +6,11 @@ import { basename, dirname, join, normalize } from "node:path";
 import { isWithin } from "@gossip-glomers/host/files/project-files";
 import { listProjectFolders, readSource, type SourceTree } from "@gossip-glomers/host/files/source-tree";
 import type { Candidate } from "./candidate.ts";
-import { hasWorkloadSigns, NO_SIGNS } from "./code-signs.ts";
-import type { OwnerCommand } from "./owner-commands.ts";
+import { canDetectWorkload, NO_TRAITS } from "./code-traits.ts";
+import type { MaelstromCommand } from "./maelstrom-commands.ts";
 
 export interface CommandTarget {
-  readonly command: OwnerCommand;
+  readonly command: MaelstromCommand;
   readonly candidate: Candidate;
 }
 
@@ -22,7 +22,7 @@ const PLAIN_PATH = /^\w[\w+-]*([./][\w+-]+)*$/;
  * `candidates`.
  */
 export function findCommandTargets(
-  command: OwnerCommand,
+  command: MaelstromCommand,
   candidates: readonly Candidate[],
   tree: SourceTree,
 ): readonly CommandTarget[] {
@@ -34,7 +34,8 @@ export function findCommandTargets(
   const named = keepBestMatches(candidates, command.bin, ({ entry }) => [entry]).find(({ entry }) =>
     `/${command.bin}`.endsWith(`/${basename(entry)}`),
   );
-  const wrapped = named === undefined || named.isNode ? [] : readSource(tree, named.entry).split(/[\s"']+/);
+  const wrapperWords =
+    named === undefined || named.isNode ? [] : readSource(tree, named.entry).split(/[\s"']+/);
 
   // Use the first search with a result. They are ordered by strength of evidence: paths, builds, then
   // mentions.
@@ -46,7 +47,7 @@ export function findCommandTargets(
     // The command names a source elsewhere.
     () => keepBestMatches(nodes, command.bin, ({ entry }) => [entry]),
     // The command names a wrapper script, which names the source.
-    () => keepMentioned(nodes, wrapped),
+    () => keepMentioned(nodes, wrapperWords),
     // The executable's build command mentions the source.
     () => keepOne(keepMentioned(nodes, command.builders)),
     // Building one of the nodes produces a file with the name in `--bin`.
@@ -59,11 +60,13 @@ export function findCommandTargets(
     const found = search();
     if (found.length > 0) return found.map((candidate) => ({ command, candidate }));
   }
+
   const onlyNode = candidates.filter(({ isNode }) => isNode).length === 1 ? nodes[0] : undefined;
-  const candidate = onlyNode ?? offerMakeTarget(command, tree, named) ?? named;
-  return candidate === undefined || (candidate.isNode && candidate !== onlyNode)
-    ? []
-    : [{ command, candidate }];
+  if (onlyNode !== undefined) return [{ command, candidate: onlyNode }];
+
+  // Fall back to a program whose code we cannot recognise. The searches have already rejected every node.
+  const fallback = offerMakeTarget(command, tree, named) ?? named;
+  return fallback === undefined || fallback.isNode ? [] : [{ command, candidate: fallback }];
 }
 
 /** Discards an ambiguous match, as when a Makefile builds every program to the same file. */
@@ -76,7 +79,7 @@ function keepOne(candidates: readonly Candidate[]): readonly Candidate[] {
  * either `workload` is not from the challenges, or the code mentions no message types.
  */
 function mayHandle({ workloads, declaredWorkloads }: Candidate, workload: string): boolean {
-  if (!hasWorkloadSigns(workload) || workloads.length === 0) return true;
+  if (!canDetectWorkload(workload) || workloads.length === 0) return true;
   return workloads.includes(workload) || declaredWorkloads.includes(workload);
 }
 
@@ -84,7 +87,10 @@ function mayHandle({ workloads, declaredWorkloads }: Candidate, workload: string
  * Keeps the nodes whose executable name matches the command. If several match, prefers the nodes mentioned in
  * or just before the command.
  */
-function keepBuildersOf(nodes: readonly Candidate[], { bin, context }: OwnerCommand): readonly Candidate[] {
+function keepBuildersOf(
+  nodes: readonly Candidate[],
+  { bin, context }: MaelstromCommand,
+): readonly Candidate[] {
   const listOutputs = ({ entry, binaryNames }: Candidate): readonly string[] =>
     binaryNames.map((name) => join(dirname(dirname(entry)), name));
   const builders = keepBestMatches(nodes, bin.replace(/\.(exe|out|jar|[cm]?js)$/, ""), listOutputs);
@@ -131,7 +137,7 @@ function keepMentioned(candidates: readonly Candidate[], words: readonly string[
  * @param existing - the existing file that `bin` names, if any. A script needs no build.
  */
 function offerMakeTarget(
-  { file, bin }: OwnerCommand,
+  { file, bin }: MaelstromCommand,
   tree: SourceTree,
   existing: Candidate | undefined,
 ): Candidate | undefined {
@@ -150,5 +156,5 @@ function offerMakeTarget(
   if (rules.indexOf(target) > 0) words.push(target);
   const start = { kind: "bin", file: entry } as const;
   const launch = { options: { ...start, build: words.join(" ") }, start, build: { words, folder: "." } };
-  return { ...NO_SIGNS, entry, launch, fallback: null, binaryNames: [] };
+  return { ...NO_TRAITS, entry, launch, fallback: null, binaryNames: [] };
 }

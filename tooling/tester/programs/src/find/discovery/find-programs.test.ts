@@ -76,7 +76,7 @@ describe("Cargo", () => {
     ]);
   });
 
-  it("reuses the debug build of an owner who has no other", () => {
+  it("reuses the debug build of a user who has no other", () => {
     const files = { "Cargo.toml": 'package = { name = "a" }', "src/main.rs": REPLIES, "target/debug/a": "" };
     expect(findNodes(files)).toMatchObject([{ file: "target/debug/a", build: "cargo build --bin=a" }]);
   });
@@ -207,7 +207,7 @@ describe("a script", () => {
     },
   );
 
-  it("that calls its owner's runServer is a program", () => {
+  it("that calls the user's own runServer is a program", () => {
     const files = {
       "loop.js": `export function runServer(handler) { ${REPLIES} }`,
       "server.js": "export function server(request) {}",

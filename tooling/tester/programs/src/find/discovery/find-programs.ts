@@ -7,15 +7,25 @@ import { isWithin, listProjectFiles } from "@gossip-glomers/host/files/project-f
 import { createSourceTree, readSource, type SourceTree } from "@gossip-glomers/host/files/source-tree";
 import { listTrackedPaths } from "@gossip-glomers/host/files/tracked-files";
 import { hasExecuteBit, listNames } from "@gossip-glomers/trace/file-system";
-import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../files/code-files.ts";
+import {
+  listCodeFiles,
+  omitMaelstrom,
+  selectLiveFiles,
+  VENDOR_OR_TEST_FOLDERS,
+} from "../../files/code-files.ts";
 import { listGlomersPaths } from "../../files/glomers-paths.ts";
 import type { Candidate } from "./candidate.ts";
 import { findCargoPrograms } from "./cargo.ts";
-import { mentionsProtocol } from "./code-signs.ts";
+import { mentionsProtocol } from "./code-traits.ts";
 import { type CommandTarget, findCommandTargets } from "./command-targets.ts";
 import { findGoPrograms } from "./go.ts";
 import { findJavaPrograms } from "./java.ts";
-import { listCommandFiles, listTaskNames, type OwnerCommand, parseOwnerCommands } from "./owner-commands.ts";
+import {
+  listCommandFiles,
+  listTaskNames,
+  type MaelstromCommand,
+  parseMaelstromCommands,
+} from "./maelstrom-commands.ts";
 import { createExecutableCandidate, findExecutables, findScripts } from "./scripts.ts";
 import { identifyTemplate, type Template } from "./template.ts";
 
@@ -43,7 +53,7 @@ export interface FolderContents {
   /** The `glomers new` projects, keyed by their node's entry file. */
   readonly templates: ReadonlyMap<string, Template>;
   /** The user's Maelstrom commands. */
-  readonly commands: readonly OwnerCommand[];
+  readonly commands: readonly MaelstromCommand[];
   /** Pairs each entry of `commands` with the programs that it may run. */
   readonly targets: readonly CommandTarget[];
   /** The names of the user's scripts and rules, such as `test-3e`. */
@@ -83,7 +93,7 @@ function readContents(
     { ...tree, files: ownFiles },
     listNames(join(folder, ".github", "workflows")),
   );
-  const commands = commandFiles.flatMap((file) => parseOwnerCommands(file, readSource(tree, file)));
+  const commands = commandFiles.flatMap((file) => parseMaelstromCommands(file, readSource(tree, file)));
   let taskNames: readonly string[] | undefined;
   const found = [...listed, ...findIgnoredExecutables(commands, listed, tree)];
   const targets = commands.flatMap((command) => findCommandTargets(command, found, tree));
@@ -129,7 +139,7 @@ export function findCandidates(tree: SourceTree, env: NodeJS.ProcessEnv = proces
  * `.gitignore`, and most users ignore their build output.
  */
 function findIgnoredExecutables(
-  commands: readonly OwnerCommand[],
+  commands: readonly MaelstromCommand[],
   listed: readonly Candidate[],
   tree: SourceTree,
 ): readonly Candidate[] {
@@ -168,7 +178,7 @@ function containsCode(root: string): boolean {
   const files = omitMaelstrom(listProjectFiles(root, { withIgnored: true }));
   const { sources, executables } = createSourceTree(
     root,
-    files.filter((path) => !FOREIGN_FOLDERS.test(path)),
+    files.filter((path) => !VENDOR_OR_TEST_FOLDERS.test(path)),
   );
   return sources.length + executables.length > 0;
 }

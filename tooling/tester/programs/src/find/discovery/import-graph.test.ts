@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it, vi } from "vitest";
-import type { SourceText } from "./code-signs.ts";
+import type { SourceText } from "./code-traits.ts";
 import { collectFacts } from "./import-graph.ts";
 
 /** @param targets - for each file, the indices of the files that it imports. A file's text is one of three letters. */

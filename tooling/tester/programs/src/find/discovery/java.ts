@@ -1,10 +1,14 @@
+/**
+ * Finds the Java programs in a folder, and plans the command that builds each and the class path that starts
+ * it.
+ */
 import { basename, join } from "node:path";
 import { createSourceLaunch, joinWords, toOperand } from "@gossip-glomers/host/build/launch";
 import { isWithin } from "@gossip-glomers/host/files/project-files";
 import { listProjectFolders, readSource, type SourceTree } from "@gossip-glomers/host/files/source-tree";
 import { hasExecuteBit } from "@gossip-glomers/trace/file-system";
 import type { Candidate } from "./candidate.ts";
-import { readCodeSigns } from "./code-signs.ts";
+import { readCodeTraits } from "./code-traits.ts";
 
 interface JavaBuild {
   readonly command: readonly string[];
@@ -35,7 +39,7 @@ export function findJavaPrograms(tree: SourceTree): readonly Candidate[] {
     const libraries = files.filter((file) => isWithin(file.path, project) && !mains.includes(file));
     const start = joinWords(["java", "-cp", classPath.join(":"), className]);
     candidates.push({
-      ...readCodeSigns(main, libraries),
+      ...readCodeTraits(main, libraries),
       entry: path,
       launch: createSourceLaunch(path, start, { words: command, folder: "." }),
       fallback: null,

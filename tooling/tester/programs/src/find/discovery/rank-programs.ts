@@ -13,9 +13,10 @@ import { withEnv } from "@gossip-glomers/host/build/launch";
 import { isWithin } from "@gossip-glomers/host/files/project-files";
 import { LANGUAGES, languageNames } from "../../templates.ts";
 import { type Candidate, forChallenge } from "./candidate.ts";
-import { hasWorkloadSigns } from "./code-signs.ts";
+import { canDetectWorkload } from "./code-traits.ts";
 import type { CommandTarget } from "./command-targets.ts";
 import type { FolderContents } from "./find-programs.ts";
+import { isForGoal, type MaelstromCommand, narrowLetters } from "./maelstrom-commands.ts";
 import {
   type Claim,
   type Fit,
@@ -25,10 +26,9 @@ import {
   rateClaim,
   readClaim,
 } from "./name-fit.ts";
-import { isForGoal, narrowLetters, type OwnerCommand } from "./owner-commands.ts";
 
 export type Evidence =
-  | { readonly kind: "command"; readonly command: OwnerCommand }
+  | { readonly kind: "command"; readonly command: MaelstromCommand }
   /** `rival` is another program that seems meant for this part, judging by its name or a user's command. */
   | { readonly kind: "template"; readonly rival: string | null }
   /**
@@ -74,6 +74,7 @@ const CRITERIA = [
   "nameFit",
   "namePrecision",
   "hasCommand",
+  // The program solves the latest part that the user has reached, which precedes the goal.
   "isLatest",
   "handlesWorkload",
   "entryHandlesWorkload",
@@ -160,6 +161,7 @@ function hasEntry(candidates: readonly Candidate[], entry: string): boolean {
   return candidates.some((candidate) => candidate.entry === entry);
 }
 
+/** Omits the programs inside a template project, except for its generated node. */
 function omitHidden(
   { candidates, templates }: FolderContents,
   projects: readonly TemplateProject[],
@@ -177,11 +179,11 @@ function rankCommandedNodes(
   templateNodes: readonly Candidate[],
   goal: Goal,
 ): readonly RankedProgram[] {
-  const isOwnersWord = ({ command, candidate }: CommandTarget): boolean =>
+  const isUsersActiveCommand = ({ command, candidate }: CommandTarget): boolean =>
     !command.isComment && command.file !== templates.get(candidate.entry)?.readme;
   const commanded = targets
     .filter(({ command, candidate }) => isForGoal(command, goal) && candidate.isNode && candidate.canReply)
-    .filter(isOwnersWord)
+    .filter(isUsersActiveCommand)
     .filter((target) => !mayMeanTemplateNode(target, targets, templateNodes));
   const nodes = new Set(commanded.map(({ candidate }) => candidate));
   return weighEvidence([...nodes], commanded, goal).filter(({ score }) => score.hasPartCommand);
@@ -212,13 +214,14 @@ function listTemplateProjects({ candidates, templates }: FolderContents, { workl
   for (const node of candidates) {
     const template = templates.get(node.entry);
     if (template === undefined) continue;
-    const isShownByCode = node.workloads.length > 0 && hasWorkloadSigns(workload);
+    const isShownByCode = node.workloads.length > 0 && canDetectWorkload(workload);
     const workloads = isShownByCode ? node.workloads : [template.workload];
     if (workloads.includes(workload)) projects.push({ folder: template.folder, node });
   }
   return projects;
 }
 
+/** Scores the candidates by `CRITERIA`, and sorts them best first. */
 function weighEvidence(
   candidates: readonly Candidate[],
   targets: FolderContents["targets"],
@@ -242,7 +245,7 @@ function weighEvidence(
       return [rankProgram(candidate, "another challenge", [], goal)];
     return groupBySettings(commands, goal).map((group) => rankProgram(candidate, fit, group, goal));
   });
-  const followsNamedPart = candidates.some(
+  const hasEarlierPartProgram = candidates.some(
     (candidate) => candidate.isNode && claimsEarlierPart(candidate, goal),
   );
   const precedingLetter = findFinalLetterBefore(ranked, goal);
@@ -254,7 +257,7 @@ function weighEvidence(
         ...program.score,
         isLatest: precedingLetter !== null && program.letters.includes(precedingLetter),
       },
-      isDoubtful: followsNamedPart && !program.isForThisPart && !isTemplateProgram(program.candidate),
+      isDoubtful: hasEarlierPartProgram && !program.isForThisPart && !isTemplateProgram(program.candidate),
     }))
     .sort((a, b) => compareScores(b, a));
 }
@@ -351,13 +354,13 @@ function rateCandidate(candidate: Candidate, goal: Goal): Fit {
  * be empty.
  */
 function groupBySettings(
-  commands: readonly OwnerCommand[],
+  commands: readonly MaelstromCommand[],
   goal: Goal,
-): readonly (readonly OwnerCommand[])[] {
+): readonly (readonly MaelstromCommand[])[] {
   const letter = getPartLetter(goal.part);
   // Compare environment variables only if the command fits several parts, such as 3d and 3e. Always comparing
   // them would prompt the user over an irrelevant variable such as DEBUG.
-  function toKey({ args, letters, variables }: OwnerCommand): string {
+  function toKey({ args, letters, variables }: MaelstromCommand): string {
     const isShared = letter !== null && letters.length > 1 && letters.includes(letter);
     return JSON.stringify([args, isShared ? variables.env : {}]);
   }
@@ -369,7 +372,7 @@ function groupBySettings(
 function rankProgram(
   candidate: Candidate,
   fit: Fit,
-  commands: readonly OwnerCommand[],
+  commands: readonly MaelstromCommand[],
   goal: Goal,
 ): Omit<RankedProgram, "isDoubtful"> {
   const claim = readCandidateClaim(candidate);
@@ -409,7 +412,7 @@ function rankProgram(
   };
 }
 
-function applyVariables(candidate: Candidate, command: OwnerCommand | undefined): Candidate {
+function applyVariables(candidate: Candidate, command: MaelstromCommand | undefined): Candidate {
   const env = command?.variables.env ?? {};
   if (Object.keys(env).length === 0) return candidate;
   const { launch, fallback } = candidate;
@@ -417,8 +420,8 @@ function applyVariables(candidate: Candidate, command: OwnerCommand | undefined)
 }
 
 function selectEvidence(
-  partCommand: OwnerCommand | undefined,
-  command: OwnerCommand | undefined,
+  partCommand: MaelstromCommand | undefined,
+  command: MaelstromCommand | undefined,
   fit: Fit,
   candidate: Candidate,
   { workload }: Goal,
@@ -426,7 +429,7 @@ function selectEvidence(
   const handles = candidate.workloads.includes(workload);
   if (partCommand !== undefined) return { kind: "command", command: partCommand };
   if (isNamedForGoal({ fit })) {
-    if (handles || command !== undefined || !hasWorkloadSigns(workload)) return { kind: "name" };
+    if (handles || command !== undefined || !canDetectWorkload(workload)) return { kind: "name" };
     if (!candidate.canReply) return null;
     return { kind: candidate.mentionedWorkloads.includes(workload) ? "name" : "name alone" };
   }

@@ -15,7 +15,7 @@ import { formatPythonProcess } from "@gossip-glomers/python";
 import { isPythonProgram } from "@gossip-glomers/python/build/start";
 import { hasExecuteBit } from "@gossip-glomers/trace/file-system";
 import type { Candidate } from "./candidate.ts";
-import type { SourceText } from "./code-signs.ts";
+import type { SourceText } from "./code-traits.ts";
 
 export const JAVASCRIPT = /\.[cm]?[jt]s$/;
 

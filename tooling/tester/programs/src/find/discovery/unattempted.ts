@@ -1,6 +1,10 @@
+/**
+ * Guesses whether the user has started a part, so that we do not test it with a program meant for an earlier
+ * part.
+ */
 import type { FolderContents } from "./find-programs.ts";
+import { isForGoal } from "./maelstrom-commands.ts";
 import { type Goal, rateClaim, readClaim } from "./name-fit.ts";
-import { isForGoal } from "./owner-commands.ts";
 import { findFinalLetterBefore, rankPrograms } from "./rank-programs.ts";
 
 /**

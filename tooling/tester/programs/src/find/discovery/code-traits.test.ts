@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { readCodeSigns } from "./code-signs.ts";
+import { readCodeTraits } from "./code-traits.ts";
 
 test.each([
   ["broadcast", "narrowValues(broadcast, isNumber)"],
   ["kafka", "narrowValues(kafka, isNumber)"],
 ])("a node that serves a narrowed contract of %s shows its workload", (workload, contract) => {
   const text = `const workload = ${contract};\nnode.serve(workload, handlers);`;
-  expect(readCodeSigns({ path: "server.ts", text }, []).workloads).toEqual([workload]);
+  expect(readCodeTraits({ path: "server.ts", text }, []).workloads).toEqual([workload]);
 });

@@ -1,9 +1,10 @@
 /** Guesses from source code, in any language, whether a program is a node and which messages it handles. */
 import { TEMPLATE_LIBRARY_OPENING } from "@gossip-glomers/host/template-library";
 
-export interface CodeSigns {
+/** The traits of a whole program, found by matching patterns against its source files. */
+export interface CodeTraits {
   /**
-   * Whether the code shows any sign of being a node. If not, we never run it automatically: it could be a
+   * Whether the code mentions Maelstrom's protocol, as a node does. If not, we never run it automatically: it could be a
    * deployment script.
    */
   readonly isNode: boolean;
@@ -34,7 +35,7 @@ export interface CodeSigns {
   readonly readsArguments: boolean;
 }
 
-export const NO_SIGNS: CodeSigns = {
+export const NO_TRAITS: CodeTraits = {
   isNode: false,
   canReply: false,
   workloads: [],
@@ -84,7 +85,7 @@ function matchRequestType(type: string): RegExp {
  * How to recognise each workload. `request` is a request type unique to its challenge. `definition` matches
  * code that serves the workload with our library.
  */
-const WORKLOAD_SIGNS: readonly (readonly [workload: string, request: string, definition: RegExp])[] = [
+const WORKLOAD_PATTERNS: readonly (readonly [workload: string, request: string, definition: RegExp])[] = [
   ["echo", "echo", /\becho\.echo\b|\.serve\(echo,/],
   ["unique-ids", "generate", /\buniqueIds\.generate\b|\.serve\(uniqueIds,/],
   ["broadcast", "broadcast", /\bbroadcast\.(topology|broadcast)\b|(\.serve|\bnarrowValues)\(broadcast,/],
@@ -94,7 +95,7 @@ const WORKLOAD_SIGNS: readonly (readonly [workload: string, request: string, def
 ];
 
 /** These match a handler for `cas`, but not a client's `kv.cas(…)`, `type: "cas"` or `== "cas_ok"`. */
-const CAS_HANDLER_SIGNS = [
+const CAS_HANDLER_PATTERNS = [
   /(?<![=!]= ?["'])cas_?ok\b|\b(handle|on)_?cas\b/i,
   /(?<!type["']?: ?)["'`]cas["'`]/,
   /(?<![.\w])cas(: \w+ ?[,}]|(: (async )?)?\((body|msg|message|req|request)\))/,
@@ -127,8 +128,8 @@ const LIN_KV_ADDRESS = /["']lin-kv["']/;
  * Whether we can recognise this workload from source code. We cannot recognise a set, for example, because a
  * counter also has an `add` request.
  */
-export function hasWorkloadSigns(workload: string): boolean {
-  return WORKLOAD_SIGNS.some(([name]) => name === workload);
+export function canDetectWorkload(workload: string): boolean {
+  return WORKLOAD_PATTERNS.some(([name]) => name === workload);
 }
 
 /** Whether source code names a part of Maelstrom's protocol, or imports a library for it. */
@@ -136,42 +137,49 @@ export function mentionsProtocol(text: string): boolean {
   return REPLY_FIELDS.test(text) || LIBRARY_IMPORT.test(text);
 }
 
-export function canReply(files: readonly FileSigns[]): boolean {
+/** Whether the files import a Maelstrom library, or together mention every field of a reply to `init`. */
+export function canReply(files: readonly FileTraits[]): boolean {
   const words = new Set(files.flatMap(({ initReplyWords }) => initReplyWords));
   return files.some(({ importsLibrary }) => importsLibrary) || words.size === INIT_REPLY_WORDS.length;
 }
 
 /** @param others - the program's other source files */
-export function readCodeSigns(entry: SourceText, others: readonly SourceText[]): CodeSigns {
-  return combineSigns(readFileSigns(entry), others.map(readFileSigns));
+export function readCodeTraits(entry: SourceText, others: readonly SourceText[]): CodeTraits {
+  return combineTraits(readFileTraits(entry), others.map(readFileTraits));
 }
 
-/** @param others - the signs of the program's other source files. Their order and repeats do not matter. */
-export function combineSigns(entry: FileSigns, others: readonly FileSigns[]): CodeSigns {
-  const signs = [entry, ...others];
+/** @param others - the traits of the program's other source files. Their order and repeats do not matter. */
+export function combineTraits(entry: FileTraits, others: readonly FileTraits[]): CodeTraits {
+  const allFiles = [entry, ...others];
   const ownFiles = [entry, ...others.filter(({ isLibrary }) => !isLibrary)];
   const workloads = new Set(ownFiles.flatMap((file) => file.workloads));
   // g-set also has an `add` request, but with `element` instead of `delta`.
   if (ownFiles.some(({ hasElement }) => hasElement) && !ownFiles.some(({ hasDelta }) => hasDelta))
     workloads.delete("g-counter");
-  const ownSigns = ownFiles.filter(({ isTemplateLibrary }) => !isTemplateLibrary);
-  const mayBeProxy = workloads.size === 0 && ownSigns.some(({ addressesLinKv }) => addressesLinKv);
-  const mayNeedCas = ownSigns.some((file) => file.workloads.some((name) => CAS_CLIENT_WORKLOADS.has(name)));
-  const isKvClient = mayNeedCas && ownSigns.some(({ namesKvService }) => namesKvService);
-  const mayHandleCas = !isKvClient && ownSigns.some(({ hasCasFunction }) => hasCasFunction);
   return {
-    canReply: canReply(signs),
-    isNode: signs.some(({ isNode }) => isNode),
+    canReply: canReply(allFiles),
+    isNode: allFiles.some(({ isNode }) => isNode),
     workloads: [...workloads],
     mentionedWorkloads: ownFiles.flatMap((file) => file.mentionedWorkloads),
     declaredWorkloads: ownFiles.flatMap((file) => file.declaredWorkloads),
     entryWorkloads: entry.workloads,
-    mayServeLinKv: mayBeProxy || mayHandleCas || ownSigns.some(({ handlesCas }) => handlesCas),
-    readsArguments: signs.some(({ readsArguments }) => readsArguments),
+    mayServeLinKv: mayServeLinKv(ownFiles, workloads),
+    readsArguments: allFiles.some(({ readsArguments }) => readsArguments),
   };
 }
 
-interface FileSigns extends Omit<CodeSigns, "canReply" | "entryWorkloads" | "mayServeLinKv"> {
+/** Whether the files seem to handle `cas` requests, or to forward every request to the `lin-kv` service. */
+function mayServeLinKv(ownFiles: readonly FileTraits[], workloads: ReadonlySet<string>): boolean {
+  const files = ownFiles.filter(({ isTemplateLibrary }) => !isTemplateLibrary);
+  const mayBeProxy = workloads.size === 0 && files.some(({ addressesLinKv }) => addressesLinKv);
+  const mayNeedCas = files.some((file) => file.workloads.some((name) => CAS_CLIENT_WORKLOADS.has(name)));
+  const isKvClient = mayNeedCas && files.some(({ namesKvService }) => namesKvService);
+  const mayHandleCas = !isKvClient && files.some(({ hasCasFunction }) => hasCasFunction);
+  return mayBeProxy || mayHandleCas || files.some(({ handlesCas }) => handlesCas);
+}
+
+/** The traits of a single file. `combineTraits` derives a program's traits from them. */
+interface FileTraits extends Omit<CodeTraits, "canReply" | "entryWorkloads" | "mayServeLinKv"> {
   readonly importsLibrary: boolean;
   /** The patterns of `INIT_REPLY_WORDS` that the file matches. */
   readonly initReplyWords: readonly string[];
@@ -186,19 +194,19 @@ interface FileSigns extends Omit<CodeSigns, "canReply" | "entryWorkloads" | "may
 }
 
 /** Cached, because many programs may share one file. */
-const signsByFile = new WeakMap<SourceText, FileSigns>();
+const traitsByFile = new WeakMap<SourceText, FileTraits>();
 
-export function readFileSigns(file: SourceText): FileSigns {
-  const known = signsByFile.get(file);
+export function readFileTraits(file: SourceText): FileTraits {
+  const known = traitsByFile.get(file);
   if (known !== undefined) return known;
   const code = file.text.replace(COMMENT_LINE, "");
-  const named = WORKLOAD_SIGNS.filter(
+  const named = WORKLOAD_PATTERNS.filter(
     ([, request, definition]) => matchRequest(request).test(code) || definition.test(code),
   );
   const lowerCase = code.toLowerCase();
-  const mentioned = WORKLOAD_SIGNS.filter(([, request]) => lowerCase.includes(request));
+  const mentioned = WORKLOAD_PATTERNS.filter(([, request]) => lowerCase.includes(request));
   const declared = mentioned.filter(([, request]) => matchRequestType(request).test(code));
-  const signs = {
+  const traits = {
     isNode: mentionsProtocol(file.text),
     workloads: named.map(([workload]) => workload),
     mentionedWorkloads: mentioned.map(([workload]) => workload),
@@ -208,13 +216,13 @@ export function readFileSigns(file: SourceText): FileSigns {
     initReplyWords: INIT_REPLY_WORDS.filter((word) => word.test(file.text)).map(({ source }) => source),
     hasElement: /["'.:]element\b/.test(file.text),
     hasDelta: /delta/i.test(file.text),
-    handlesCas: CAS_HANDLER_SIGNS.some((sign) => sign.test(code)),
+    handlesCas: CAS_HANDLER_PATTERNS.some((pattern) => pattern.test(code)),
     hasCasFunction: CAS_FUNCTION.test(code),
     namesKvService: KV_SERVICE.test(code),
     addressesLinKv: LIN_KV_ADDRESS.test(code),
     isLibrary: LIBRARY_FILE.test(file.path),
     isTemplateLibrary: file.text.includes(TEMPLATE_LIBRARY_OPENING),
   };
-  signsByFile.set(file, signs);
-  return signs;
+  traitsByFile.set(file, traits);
+  return traits;
 }

@@ -10,17 +10,17 @@ import { getOfficialOptions, PARTS } from "@gossip-glomers/challenges";
 import { splitShellWords } from "@gossip-glomers/engine";
 import type { SourceTree } from "@gossip-glomers/host/files/source-tree";
 import { flagValue } from "@gossip-glomers/trace";
+import { type CommandVariables, readCommandVariables } from "./command-variables.ts";
 import { type Claim, type Goal, getPartLetter, readClaim } from "./name-fit.ts";
-import { type OwnerVariables, readOwnerVariables } from "./owner-variables.ts";
 
-export interface OwnerCommand extends Claim {
+export interface MaelstromCommand extends Claim {
   readonly file: string;
   readonly line: number;
   /** The value of `--bin`. It may still contain variables. */
   readonly bin: string;
   /** The program's arguments, after `--`. */
   readonly args: readonly string[];
-  readonly variables: OwnerVariables;
+  readonly variables: CommandVariables;
   /** Whether the command is commented out. The user may have finished that part, or abandoned the program. */
   readonly isComment: boolean;
   /** The words of the command and of the lines that lead up to it, such as a `cd` and a build. */
@@ -85,47 +85,55 @@ export function listTaskNames(file: string, text: string): readonly string[] {
  * Whether a command tests the goal's workload and part. If the goal names no part, the command must not name
  * one either.
  */
-export function isForGoal({ workload, letters }: OwnerCommand, goal: Goal): boolean {
+export function isForGoal({ workload, letters }: MaelstromCommand, goal: Goal): boolean {
   const letter = getPartLetter(goal.part);
   return workload === goal.workload && (letter === null ? letters === "" : letters.includes(letter));
 }
 
-export function parseOwnerCommands(file: string, text: string): readonly OwnerCommand[] {
+/** Finds the commands in one file. Tracks variables, rules and build commands from line to line. */
+export function parseMaelstromCommands(file: string, text: string): readonly MaelstromCommand[] {
   if (!text.includes("--bin")) return [];
-  const commands: Omit<OwnerCommand, "builders">[] = [];
+  const commands: Omit<MaelstromCommand, "builders">[] = [];
   const buildersByOutput = new Map<string, string[]>();
   const variables = new Map<string, string>();
   const exported: string[] = [];
-  let label = "";
-  let recent: string[] = [];
+  let ruleName = "";
+  let recentLines: string[] = [];
   for (const { number, text: written } of listLogicalLines(file, text)) {
     const line = expandVariables(written, variables);
+
     const [, name, value = ""] = ASSIGNMENT.exec(line) ?? [];
     if (name !== undefined) variables.set(name, value.replace(/^(["'])(.*)\1\s*$/, "$2").trim());
     // Skip indented exports, which may belong to a conditional or another recipe.
     if (name !== undefined && line.startsWith("export "))
       exported.push(`${name}=${splitShellWords(value)[0] ?? ""}`);
+
     const [, target, prerequisite = ""] = RULE.exec(line) ?? [];
+    // In a Taskfile, `cmds:` looks like a rule but belongs to the current task.
     if (target !== undefined && target !== "cmds") {
-      label = target;
-      recent = [];
+      ruleName = target;
+      recentLines = [];
       variables.set("<", prerequisite);
     }
-    recent = [...recent, line].slice(-MAX_CONTEXT_LINES);
+    recentLines = [...recentLines, line].slice(-MAX_CONTEXT_LINES);
+
     const command = parseCommand(line, exported);
     if (command === null && line.includes(" -o ")) {
       const words = splitShellWords(line);
-      buildersByOutput
-        .getOrInsertComputed(normalize(words[words.indexOf("-o") + 1] ?? ""), () => [])
-        .push(...words);
+      const output = normalize(words[words.indexOf("-o") + 1] ?? "");
+      buildersByOutput.getOrInsertComputed(output, () => []).push(...words);
     }
     if (command === null) continue;
-    const names = [join(dirname(file), label), file].map((path) => readClaim(path, command.workload));
-    const letters = names.reduce(narrowLetters, command.letters);
+
+    // The name of the rule or of the file may say which part the command tests.
+    const claims = [join(dirname(file), ruleName), file].map((path) => readClaim(path, command.workload));
+    const letters = claims.reduce(narrowLetters, command.letters);
     // Drop the `-w` option. Otherwise `-w echo` would look like a reference to a folder named `echo`.
-    const context = recent.flatMap((words) => splitShellWords(words.replace(/ (-w|--workload) +\S+/, "")));
+    const context = recentLines.flatMap((words) =>
+      splitShellWords(words.replace(/ (-w|--workload) +\S+/, "")),
+    );
     commands.push({ ...command, letters, file, line: number, context });
-    recent = [];
+    recentLines = [];
   }
   return commands.map((command) => ({
     ...command,
@@ -179,7 +187,7 @@ function expandVariables(line: string, variables: ReadonlyMap<string, string>): 
 function parseCommand(
   line: string,
   exported: readonly string[],
-): Pick<OwnerCommand, "workload" | "letters" | "bin" | "args" | "variables" | "isComment"> | null {
+): Pick<MaelstromCommand, "workload" | "letters" | "bin" | "args" | "variables" | "isComment"> | null {
   if (!line.includes("--bin")) return null;
   // Replace a command substitution such as `$(basename "$PWD")` with a single placeholder word.
   const words = splitShellWords(line.replace(/\$\([^()]*\)/g, "$$UNKNOWN"));
@@ -197,7 +205,7 @@ function parseCommand(
     letters: matchParts(workload, command),
     bin,
     args: readProgramArguments(command),
-    variables: readOwnerVariables([...exported, ...listLeadingWords(command)]),
+    variables: readCommandVariables([...exported, ...listLeadingWords(command)]),
     isComment,
   };
 }
@@ -220,6 +228,7 @@ function readProgramArguments(command: readonly string[]): readonly string[] {
   return args.every((word) => /^[\w=.,:-]+$/.test(word)) ? args : [];
 }
 
+/** The options that distinguish the parts of one challenge. */
 interface RunShape {
   readonly nodeCount: number;
   readonly hasPartitions: boolean;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseOwnerCommands } from "./owner-commands.ts";
+import { parseMaelstromCommands } from "./maelstrom-commands.ts";
 
 it.each<[options: string, letters: string]>([
   ["-w broadcast --node-count 1", "a"],
@@ -11,7 +11,9 @@ it.each<[options: string, letters: string]>([
   ["-w txn-rw-register --node-count 2 --consistency-models read-committed", "c"],
   ["-w echo --node-count 5", ""],
 ])("the options %s name the parts '%s'", (options, letters) => {
-  expect(parseOwnerCommands("run.sh", `maelstrom test ${options} --bin node`)).toMatchObject([{ letters }]);
+  expect(parseMaelstromCommands("run.sh", `maelstrom test ${options} --bin node`)).toMatchObject([
+    { letters },
+  ]);
 });
 
 it.each<[file: string, text: string]>([
@@ -22,19 +24,19 @@ it.each<[file: string, text: string]>([
   ["README.md", "Run `maelstrom test -w echo --bin out/node`"],
   ["package.json", '{\n  "test": "maelstrom test -w echo --bin \\"out/node\\"",\n}'],
 ])("the program is read from a %s with %j", (file, text) => {
-  expect(parseOwnerCommands(file, text)).toMatchObject([{ workload: "echo", bin: "out/node" }]);
+  expect(parseMaelstromCommands(file, text)).toMatchObject([{ workload: "echo", bin: "out/node" }]);
 });
 
 it("a rule's name tells apart two parts with the same options", () => {
   const makefile = "test-5c:\n\tmaelstrom test -w kafka --bin node --node-count 2";
-  expect(parseOwnerCommands("Makefile", makefile)).toMatchObject([{ letters: "c", line: 2 }]);
+  expect(parseMaelstromCommands("Makefile", makefile)).toMatchObject([{ letters: "c", line: 2 }]);
 });
 
 it.each([
   ["-- gossip --node-count 5", ["gossip"]],
   ["-- $MODE", []],
 ])("the words %s give the program the arguments %j", (words, args) => {
-  expect(parseOwnerCommands("run.sh", `maelstrom test -w broadcast --bin node ${words}`)).toMatchObject([
+  expect(parseMaelstromCommands("run.sh", `maelstrom test -w broadcast --bin node ${words}`)).toMatchObject([
     { args },
   ]);
 });
@@ -46,12 +48,12 @@ it.each([
   ["CGO_ENABLED=0 go build;", {}, []],
   ["A=$1 NODE_OPTIONS=--require=x PATH=bin", {}, ["A", "NODE_OPTIONS", "PATH"]],
 ])("%j before a command gives its program the variables %j", (before, env, omitted) => {
-  const [command] = parseOwnerCommands("run.sh", `${before} maelstrom test -w echo --bin node`);
+  const [command] = parseMaelstromCommands("run.sh", `${before} maelstrom test -w echo --bin node`);
   expect(command?.variables).toEqual({ env, omitted });
 });
 
 it("variables that double each other do not exhaust the memory", () => {
   const definitions = Array.from({ length: 200 }, (_, index) => `V${index + 1}=$V${index}$V${index}`);
   const script = ["V0=x", ...definitions, "maelstrom test -w echo --bin $V200"].join("\n");
-  expect(parseOwnerCommands("run.sh", script)[0]?.bin).toMatch(/^x{1,2000}$/);
+  expect(parseMaelstromCommands("run.sh", script)[0]?.bin).toMatch(/^x{1,2000}$/);
 });

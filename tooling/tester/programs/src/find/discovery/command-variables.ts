@@ -1,6 +1,6 @@
 /** Reads the environment variables that a user's command sets, which Maelstrom would pass to the nodes. */
 
-export interface OwnerVariables {
+export interface CommandVariables {
   readonly env: Readonly<Record<string, string>>;
   /** The names of the variables that we do not pass on. */
   readonly omitted: readonly string[];
@@ -18,7 +18,7 @@ const PLAIN_VALUE = /^[\w=.,:+ -]*$/;
 const LOADER_VARIABLE = /^(LD_|DYLD_|(BASH_)?ENV$)|(PATH|HOME|LIB|OPTS?|OPTIONS)$/;
 
 /** The last assignment to a variable wins. Other words are skipped. */
-export function readOwnerVariables(words: readonly string[]): OwnerVariables {
+export function readCommandVariables(words: readonly string[]): CommandVariables {
   const values = new Map<string, string>();
   for (const word of words) {
     const [, name, value = ""] = ASSIGNMENT.exec(word) ?? [];
