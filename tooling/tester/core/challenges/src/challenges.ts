@@ -38,7 +38,7 @@ interface Bound {
  */
 interface Comparison {
   readonly measure: MetricName;
-  /** The id of the other challenge. */
+  /** The id of the other part. */
   readonly lessThanPart: string;
   /** The requirement in words. */
   readonly means: string;
@@ -49,12 +49,13 @@ export interface Part {
   readonly id: string;
   /** The folder name of this part's solution package, such as `broadcast`. */
   readonly challenge: string;
+  /** A short title, such as `echo`. */
   readonly what: string;
   /** Maelstrom's arguments after `test`, without `--bin`. */
   readonly args: string;
   /** What a pass requires, apart from the limits. */
   readonly conditions: readonly Condition[];
-  /** The official limits. Empty if a valid run is enough, and null if the challenge is not an official one. */
+  /** The official limits. Empty if a valid run is enough, and null if the part is not an official one. */
   readonly limit: readonly Requirement[] | null;
   /** This project's targets. */
   readonly targets: readonly Requirement[];
@@ -302,12 +303,15 @@ export function withoutTargets(part: Part): Part {
   return { ...part, targets: [] };
 }
 
-/** Returns the challenge as it applies to runs in real time. */
+/** Returns the part as it applies to runs in real time. */
 export function withoutVirtualTargets(part: Part): Part {
   return { ...part, targets: part.targets.filter((target) => !("isVirtual" in target)) };
 }
 
-/** Whether the part's conditions ask for a check or for extra tests that the official test may lack. */
+/**
+ * Whether the part's conditions require something that the official test may not check: a `PageCheck`, or
+ * partition tolerance.
+ */
 export function hasDemand({ conditions }: Part, demand: PageCheck | "partition tolerance"): boolean {
   if (demand === "partition tolerance")
     return conditions.some(({ holdsUnderPartitions }) => holdsUnderPartitions);
@@ -319,7 +323,10 @@ export function listConditions(part: Part): readonly Condition[] {
   return [...part.conditions, ...listLimitConditions(part)];
 }
 
-/** Omits comparisons with another part, which only warn. */
+/**
+ * Returns a condition for each official limit. Omits comparisons with another part, because they only cause a
+ * warning.
+ */
 export function listLimitConditions({ limit }: Part): readonly Condition[] {
   return (limit ?? []).filter((requirement) => "than" in requirement).map(toCondition);
 }

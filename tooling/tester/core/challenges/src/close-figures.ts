@@ -1,12 +1,16 @@
 /**
- * Detects figures so close to a limit that Maelstrom may give the other verdict. Latencies depend on how the
- * nodes' timers happen to line up, which differs from run to run on both testers.
+ * Detects figures (measured values of metrics) that are so close to a limit that Maelstrom may give the
+ * opposite verdict. Latencies depend on how the nodes' timers happen to line up, which differs from run to
+ * run on both testers.
  */
 import type { Part } from "./challenges.ts";
 import { isWithinBound } from "./grade.ts";
 import type { MetricName, Metrics } from "./metrics.ts";
 
-/** How far one run's figure is typically from Maelstrom's, at most. See docs/reference/differences.md. */
+/**
+ * The typical upper bound on the difference between our figure and Maelstrom's. See
+ * docs/reference/differences.md.
+ */
 const ERROR_PERCENT: { readonly [measure in MetricName]?: number } = {
   "msgs/op": 10,
   "median latency": 20,
@@ -21,8 +25,9 @@ export interface CloseFigure {
 }
 
 /**
- * For a pass, returns the latencies that are just below their limits (narrow-pass.ts covers the messages).
- * For a failure, returns the figures that missed, unless one of them missed clearly.
+ * If all limits are met, returns the latencies that are just below their limits. (`narrow-pass.ts` handles
+ * messages per operation.) Otherwise returns the figures that missed their limits, provided that all of them
+ * missed narrowly.
  */
 export function findCloseFigures(part: Part, metrics: Metrics): readonly CloseFigure[] {
   const met: CloseFigure[] = [];

@@ -10,7 +10,10 @@
 import type { Anomaly } from "@gossip-glomers/checkers";
 import type { MetricName } from "./metrics.ts";
 
-/** The checks of every part that no checker makes. `stopped` means that the run ended without a history. */
+/**
+ * The checks that apply to every part and do not come from a checker. `stopped` means that the run ended
+ * without a history.
+ */
 export const RUN_CHECKS = ["stopped", "storm", "ignored-requests"] as const;
 
 /**
@@ -19,7 +22,7 @@ export const RUN_CHECKS = ["stopped", "storm", "ignored-requests"] as const;
  */
 export type PageCheck = "own values" | "own transactions";
 
-/** A metric's name stands for the check of its limit. */
+/** Identifies a check. The check of a limit is identified by the name of its metric. */
 export type Check = NonNullable<Anomaly["check"]> | (typeof RUN_CHECKS)[number] | PageCheck | MetricName;
 
 export interface Condition {

@@ -1,12 +1,12 @@
 /**
- * Decides whether a challenge has passed. Used by the terminal, the playground, and runs on the real
+ * Decides whether a part has passed. Used by the terminal, the playground, and runs on the real
  * Maelstrom.
  *
- * A challenge passes if no run has a problem, and the official test meets every limit. Otherwise it fails,
+ * A part passes if no run has a problem, and the official test meets every limit. Otherwise it fails,
  * unless the retry rules (`attempts/table.ts`) found a problem in the test environment.
  *
  * The process run rechecks a virtual-time pass with real processes, and counts like any other run. Only if we
- * cannot run the program as a process does the challenge pass without it, marked as unconfirmed.
+ * cannot run the program as a process does the part pass without it, marked as unconfirmed.
  */
 import type { EnvironmentProblem } from "./attempts/attempt.ts";
 import { findCondition, findMissedCondition, listRequirements, type Part } from "./challenges.ts";
@@ -45,7 +45,7 @@ export interface Verdict extends Pick<Grade, "shortfalls" | "missed"> {
   readonly narrowPass: NarrowPass | null;
   /** The figures that could make Maelstrom give the other verdict. */
   readonly closeFigures: readonly CloseFigure[];
-  /** Why the challenge is not judged, or null. */
+  /** Why the part is not judged, or null. */
   readonly environmentProblem: EnvironmentProblem | null;
   /** Why the program could not be tested as a process. */
   readonly unconfirmed?: EnvironmentProblem;

@@ -1,6 +1,7 @@
 /**
- * Chooses the condition that a failure quotes. A run often breaks several, and the verdict knows only the first
- * that a checker listed. The quote must instead match the report's headline, which comes from the first finding.
+ * Chooses the condition that a failure quotes. A run often breaks several conditions, and the verdict records
+ * only the first one that a checker listed. The quote must instead match the report's headline, which comes
+ * from the first finding.
  */
 import {
   type Finding,
@@ -12,6 +13,7 @@ import {
 import { findCondition, type Part } from "./challenges.ts";
 import type { Check, Condition } from "./conditions.ts";
 
+/** The general kind of failure that a finding explains, regardless of the workload. */
 type Question = NonNullable<ReturnType<typeof getTraits>["question"]>;
 
 const CHECKS_BY_QUESTION: { readonly [question in Question]: Check } = {
@@ -25,7 +27,10 @@ const CHECKS_BY_QUESTION: { readonly [question in Question]: Check } = {
   "busy-machine": "late-reply",
 };
 
-/** Lists the findings of each check. A kind that several workloads share is listed under the check of each. */
+/**
+ * Maps each check to the kinds of finding that it produces. A kind that several workloads share appears once
+ * per workload.
+ */
 const KINDS_BY_CHECK: readonly (readonly [Check, readonly FindingKind[]])[] = [
   ["assertion", ["broken-invariant", "invariant-violated"]],
   ["bad-output", ["malformed-operation", "read-is-no-list"]],
@@ -80,21 +85,21 @@ const KINDS_BY_CHECK: readonly (readonly [Check, readonly FindingKind[]])[] = [
  * Returns the condition that the first finding breaks. Returns null if that finding breaks none by itself.
  *
  * @param findings - in the report's order
- * @param decided - the verdict's condition. It stands if the report leads with a limit or a rule of the part,
- * or with no finding.
+ * @param decided - the verdict's condition. We keep it if the report has no findings, or starts with a missed
+ * limit or a broken rule of the part.
  */
 export function findHeadlineCondition(
   part: Part,
   findings: readonly Finding[],
   decided: Condition | null,
 ): Condition | null {
-  const [lead] = findings;
-  if (decided === null || lead === undefined) return decided;
-  if (lead.kind === "disqualified" || lead.kind === "missed-limit") return decided;
-  const condition = findBrokenCondition(part, lead);
-  if (condition !== null || lead.kind !== "uncaught-error") return condition;
+  const [first] = findings;
+  if (decided === null || first === undefined) return decided;
+  if (first.kind === "disqualified" || first.kind === "missed-limit") return decided;
+  const condition = findBrokenCondition(part, first);
+  if (condition !== null || first.kind !== "uncaught-error") return condition;
 
-  // A node survives an exception, so it breaks a condition only through the requests that it fails.
+  // An uncaught exception does not crash the node, so it breaks a condition only if it makes requests fail.
   const replies = findCondition(part, "never-ok");
   const reasons = findings.filter(isReasonForVerdict);
   return reasons.some((reason) => findBrokenCondition(part, reason) === replies) ? replies : null;

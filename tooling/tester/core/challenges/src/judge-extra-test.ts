@@ -30,28 +30,35 @@ import { findRecovery } from "./recovery.ts";
  */
 export type ExtraTestVerdict = "failed" | "passed" | "too short" | "waits for seq-kv" | "too slow";
 
-type Conditions = Pick<TestOptions, "seqKv" | "slowMs">;
+type StressOptions = Pick<TestOptions, "seqKv" | "slowMs">;
 
 /** The error codes `not-supported` and `malformed-request`, which a longer run would not cure. */
 const REJECTION_CODES: readonly unknown[] = [10, 12];
 
-export function judgeExtraTest(outcome: UnexplainedOutcome, options: Conditions): ExtraTestVerdict {
-  const isStale = options.seqKv === "oldest";
+export function judgeExtraTest(outcome: UnexplainedOutcome, options: StressOptions): ExtraTestVerdict {
+  const isSeqKvStale = options.seqKv === "oldest";
   if (outcome.kind === "crashed") {
-    return isStale && pollsSeqKvInSetup(outcome.events) ? "waits for seq-kv" : "failed";
+    return isSeqKvStale && pollsSeqKvInSetup(outcome.events) ? "waits for seq-kv" : "failed";
   }
   const { judged } = outcome;
   if (judged.fatalMistake !== undefined) return "failed";
   if (options.slowMs.size > 0 && mayFailFromTimeouts(judged)) return "too slow";
   if (judged.status === "crashed") return "failed";
+
   // If the run ended early, assume that a message storm stopped it. The only other possible cause is a user
   // interrupt.
   const hasStorm = judged.interrupted !== null;
-  if (judged.valid !== false && !hasStorm) return isServedOnlyAtEnd(judged) ? "too short" : "passed";
-  if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
-  const mayBeWaiting = isStale && !judged.listAnomalies().some(isWrongAnswer);
-  if (mayBeWaiting && (hasStorm || keepsPollingSeqKv(judged.run))) return "waits for seq-kv";
-  return !hasStorm && lacksOnlySuccess(judged) && hasAnsweredRequest(judged.run) ? "too short" : "failed";
+  if (hasStorm) return mayWaitForSeqKv(judged, isSeqKvStale) ? "waits for seq-kv" : "failed";
+
+  if (judged.valid !== false) return isServedOnlyAtEnd(judged) ? "too short" : "passed";
+  if (isOnlyLateAcrossPartitions(judged)) return "passed";
+  if (mayWaitForSeqKv(judged, isSeqKvStale) && keepsPollingSeqKv(judged.run)) return "waits for seq-kv";
+  return lacksOnlySuccess(judged) && hasAnsweredRequest(judged.run) ? "too short" : "failed";
+}
+
+/** Whether waiting for a stale seq-kv could explain the failure. Waiting never explains a wrong answer. */
+function mayWaitForSeqKv(judged: UnexplainedResult, isSeqKvStale: boolean): boolean {
+  return isSeqKvStale && !judged.listAnomalies().some(isWrongAnswer);
 }
 
 /**

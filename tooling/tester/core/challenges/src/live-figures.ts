@@ -26,6 +26,9 @@ interface Value {
   latency: Nanoseconds;
 }
 
+/**
+ * Estimates broadcast latency: the time from a value's acknowledgement until reads no longer miss the value.
+ */
 export class LatencyMeter implements TraceSink {
   readonly #values = new Map<Datum, Value>();
   readonly #readStarts = new Map<Operation["process"], Nanoseconds>();
@@ -42,7 +45,10 @@ export class LatencyMeter implements TraceSink {
       this.#noteRead(new Set(value), this.#readStarts.get(process) ?? time);
   }
 
-  /** Omits recent values, whose latency may still grow. Returns null until there are enough others. */
+  /**
+   * Estimates the latencies so far. Omits recent values, because their latency may still grow. Returns null
+   * until `MIN_VALUES` remain.
+   */
   estimate(): { readonly medianMs: number; readonly maxMs: number } | null {
     const settled = [...this.#values.values()].filter(
       ({ acknowledgedAt }) => this.#lastReadStart - acknowledgedAt > this.#max,
@@ -63,7 +69,7 @@ export class LatencyMeter implements TraceSink {
   }
 }
 
-/** Measures how much the nodes send during the recovery, once they have nothing new to say. */
+/** Measures the nodes' message rate during the recovery period, after all values have spread. */
 export class IdleTrafficMeter implements TraceSink {
   /** Null until the recovery has ended, or if it was too short to tell. */
   messagesPerSecond: number | null = null;

@@ -1,7 +1,7 @@
 /**
  * Decides which failures CPU load can excuse. Load is the measured time that a node or the tester waited
  * for a CPU because of other programs. It can only cause delays, so it excuses only lateness, and only if the
- * wait occurred at the relevant time. A sleeping node has no excuse, however busy the machine was.
+ * wait occurred at the relevant time. A sleeping node is never excused, however busy the machine was.
  *
  * Overload is the measured time in which the tester could not keep up with the nodes' messages. It too
  * excuses only lateness.
@@ -9,8 +9,8 @@
  * The checkers classify each failure (`anomaly.ts`). This file and the retry rules read those classes, never
  * a report's findings. Load can explain a late or missing reply or update even if the node logged a stack
  * trace, because a correct node may log one after its own timeout. It cannot explain a type of request that
- * never gets a reply while other types do. On Maelstrom, it can also explain a node that stops replying for
- * good, because Maelstrom ignores a node after one late reply.
+ * never gets a reply while other types do. On Maelstrom, it can also explain a node that stops replying
+ * permanently, because Maelstrom ignores a node after one late reply.
  */
 import { type Anomaly, type AnomalyKind, provesBug } from "@gossip-glomers/checkers";
 import type { RunResult } from "@gossip-glomers/engine/data";
@@ -90,25 +90,28 @@ export function examineLoad(
   const samples = samplesSince(Math.min(mainPhaseEnd, findFirstFailedRequest(run)));
 
   const silences = anomalies.filter(({ kind }) => kind === "silence");
-  function isSilentForGood({ node, at = 0 }: Anomaly): boolean {
+  function isPermanentlySilent({ node, at = 0 }: Anomaly): boolean {
     const mayHaveBacklog = at > mainPhaseEnd;
     // A node may use almost no CPU while it clears a backlog, so also check whether it still sends messages.
     if (mayHaveBacklog && sendsAfter(run, node, at + CLIENT_TIMEOUT_MS * NS_PER_MS)) return false;
     return couldHaveReplied(samplesSince(at), node, mayHaveBacklog);
   }
-  // A node that waits for us to read its output keeps sending, and catches up once we do. Any other hangs.
-  // Examine only the first node, because the others may be waiting for it.
-  function hangs(kind: AnomalyKind): boolean {
+
+  // Distinguishes a hung node from one that waits for us to read its output. The latter keeps sending, and catches
+  // up once the tester is no longer saturated. Examines only the first node, because the others may be waiting for it.
+  function isDueToHang(kind: AnomalyKind): boolean {
     const first = anomalies.find((anomaly) => anomaly.kind === kind);
     if (first === undefined) return false;
     const { node, at = 0 } = first;
-    const isSending = sendsAfter(run, node, (run.events.at(-1)?.at ?? 0) - CLIENT_TIMEOUT_MS * NS_PER_MS);
-    const calmMs = sumDurations(samplesSince(at).filter(({ isSaturated }) => !isSaturated));
-    return !isSending || calmMs >= CLIENT_TIMEOUT_MS;
+    const runEnd = run.events.at(-1)?.at ?? 0;
+    const isSending = sendsAfter(run, node, runEnd - CLIENT_TIMEOUT_MS * NS_PER_MS);
+    const unsaturatedMs = sumDurations(samplesSince(at).filter(({ isSaturated }) => !isSaturated));
+    return !isSending || unsaturatedMs >= CLIENT_TIMEOUT_MS;
   }
-  const isOverloaded = hasFallenBehind(samples) && !hangs("silence") && !hangs("no-final-answer");
-  // If one silent node has an excuse, excuse them all, because the others may be waiting for it.
-  const hasFallenSilent = !isOverloaded && silences.length > 0 && silences.every(isSilentForGood);
+
+  const isOverloaded = hasFallenBehind(samples) && !isDueToHang("silence") && !isDueToHang("no-final-answer");
+  // If load explains one node's silence, excuse all silent nodes, because the others may be waiting for that one.
+  const hasFallenSilent = !isOverloaded && silences.length > 0 && silences.every(isPermanentlySilent);
   if (hasFallenSilent) return { hasFallenSilent };
   // Load delays all types of request alike, so it cannot explain an unanswered type even in a valid run.
   const hasOtherCause = anomalies.some((anomaly) => provesBug(anomaly) || anomaly.kind === "unanswered-type");
@@ -140,7 +143,7 @@ export function describeOverload({ messages, bytes, seconds }: Traffic): string 
 
 /**
  * Returns a CPU wait that can explain a setup timeout. Considers only the last few seconds before the
- * timeout. Earlier waits are no excuse: a node that ended up idle had already made up the lost time.
+ * timeout. Earlier waits cannot explain it: a node that ended up idle had already made up the lost time.
  */
 export function findWaitDuringStart(load: MachineLoad | null): Wait | null {
   if (load === null) return null;

@@ -9,8 +9,8 @@ import { findRecovery } from "../recovery.ts";
 import { SHORT_RECOVERY_SECONDS } from "./real-time-facts.ts";
 
 /**
- * The recovery period of the virtual-time run. It is half as long as the real process's, to leave a margin:
- * real timers fire at different moments.
+ * The recovery period of the virtual-time run that we compare the process with. It is half as long as the
+ * process's, to leave a margin, because real timers fire at different moments.
  */
 export const PACE_RECOVERY_SECONDS: number = SHORT_RECOVERY_SECONDS / 2;
 

@@ -13,7 +13,7 @@ function sendTo(dest: string): TraceEvent[] {
 }
 
 it.each<[string, boolean, RealTimeContext, boolean]>([
-  ["a run that was alone has no such excuse", false, { overlap: "none" }, false],
+  ["it explains nothing if the run was alone", false, { overlap: "none" }, false],
   ["it may explain a failure", false, { overlap: "own runs" }, true],
   ["it cannot silence a node", true, { overlap: "other parts" }, false],
   ["unless through a file", true, { overlap: "own runs", hasUsedFile: true }, true],

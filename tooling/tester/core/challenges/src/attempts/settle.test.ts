@@ -46,7 +46,7 @@ const overBudget: AttemptFacts = {
   crash: STOPPED,
   realTimeNeed: { cause: "budget", reason: "too much" },
 };
-const gap: AttemptFacts = inVirtual(
+const shimError: AttemptFacts = inVirtual(
   { ...failure, symptom: "never-succeeded" },
   { mayHaveHitShimError: true },
 );
@@ -136,28 +136,43 @@ it.each<[string, Conditions, AttemptFacts[], string]>([
     "failed in virtual",
   ],
   ["a busy machine cannot confirm one", VIRTUAL, [endlessLoop, delayed], "not judged: shim"],
-  ["a gap that the real runtime lacks is ours", VIRTUAL, [gap, failure, pass], "passed in real in full"],
-  ["a failure that needs a fault or a race is no gap", VIRTUAL, [gap, pass], "failed in virtual"],
+  [
+    "a shim error that the real runtime lacks is ours",
+    VIRTUAL,
+    [shimError, failure, pass],
+    "passed in real in full",
+  ],
+  [
+    "a failure that needs a fault or a race is not a shim error",
+    VIRTUAL,
+    [shimError, pass],
+    "failed in virtual",
+  ],
   [
     "a control that ends before the node uses its disk proves nothing",
     VIRTUAL,
-    [inVirtual(gap, { hasUsedDisk: true }), pass, pass],
+    [inVirtual(shimError, { hasUsedDisk: true }), pass, pass],
     "passed in real in full",
   ],
   [
     "but no process excuses a failure that may need a fault",
     VIRTUAL,
-    [inVirtual(gap, { hasUsedDisk: true, hasFaults: true }), pass],
+    [inVirtual(shimError, { hasUsedDisk: true, hasFaults: true }), pass],
     "failed in virtual",
   ],
-  ["the same failure on both clocks keeps its report", VIRTUAL, [gap, failure, gap], "failed in virtual"],
   [
-    "a bug behind a gap is reported from the process",
+    "the same failure on both clocks keeps its report",
     VIRTUAL,
-    [gap, failure, { ...failure, symptom: "lost-element" }],
+    [shimError, failure, shimError],
+    "failed in virtual",
+  ],
+  [
+    "a bug behind a shim error is reported from the process",
+    VIRTUAL,
+    [shimError, failure, { ...failure, symptom: "lost-element" }],
     "failed in real in full",
   ],
-  ["a gap is not looked for under --virtual", VIRTUAL_ONLY, [gap], "failed in virtual"],
+  ["a shim error is not looked for under --virtual", VIRTUAL_ONLY, [shimError], "failed in virtual"],
   ["a pass is not asked about", VIRTUAL, [pass], "passed in virtual"],
   [
     "nor is an attempt that says nothing",
@@ -191,7 +206,7 @@ it.each<[string, Conditions, AttemptFacts[], string]>([
     "not judged: old files",
   ],
   [
-    "a file that no cluster carries is no excuse",
+    "a file that no cluster carries over does not excuse a failure",
     REAL,
     [inReal(crash, { mayCarryFile: true }), pass],
     "failed in real",
@@ -387,7 +402,7 @@ describe("for any facts", async () => {
     }
   });
 
-  it.each([crash, endlessLoop, unsupported, overBudget, gap])(
+  it.each([crash, endlessLoop, unsupported, overBudget, shimError])(
     "load never causes a failure, after %j",
     (inVirtualTime) => {
       for (const [first, facts] of sequences.filter(([conditions]) => conditions !== VIRTUAL_ONLY)) {

@@ -30,7 +30,7 @@ it("a wrong answer is not due to real I/O, even if the node is stuck too", async
 });
 
 it.each<[string, NonNullable<Failure["evidence"]>, boolean, boolean]>([
-  ["a wrong answer of a program for Deno may be due to a gap", {}, true, true],
+  ["a wrong answer of a program for Deno may be due to a shim error", {}, true, true],
   ["so may an extra test that was too short", { problem: null, inconclusiveReason: "too short" }, true, true],
   ["that of a program for Node is not", {}, false, false],
   ["nor is a storm", { problem: "storm" }, true, false],
