@@ -43,7 +43,7 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
     });
 
     it("may be newer than any that we have tested, but not older", async () => {
-      // The stand-in changes the version in the interpreter's answer to the probe.
+      // The fake interpreter changes the version in the interpreter's answer to the probe.
       function buildWith(minor: number) {
         const script = `#!/bin/sh\n${executable} "$@" | sed 's/"version": [^]]*/"version": [3, ${minor}, 0/'`;
         const standIn = createProject({ python3: script });

@@ -47,7 +47,7 @@ it("treats an empty executable or wrapper as missing, and writes it again", () =
   for (const path of writeBoth()) expect(readFileSync(path, "utf8")).not.toBe("");
 });
 
-it("gives both clocks the owner's profile, which a later debug build does not change", () => {
+it("gives both clocks the user's profile, which a later debug build does not change", () => {
   const binary = createBinary();
   const { folder } = binary;
   const listUsesOfRelease = () =>

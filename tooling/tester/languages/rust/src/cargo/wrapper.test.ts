@@ -5,7 +5,7 @@ import { findUserWrapper } from "./wrapper.ts";
 
 const configure = (wrapper: string): string => `[build]\nrustc-workspace-wrapper = "${wrapper}"`;
 
-it("takes the owner's wrapper from a variable, the nearest configuration or Cargo's home, in this order", () => {
+it("takes the user's wrapper from a variable, the nearest configuration or Cargo's home, in this order", () => {
   const root = createProject({
     "home/config.toml": configure("from-home"),
     "project/.cargo/config.toml": configure("tools/wrap"),
