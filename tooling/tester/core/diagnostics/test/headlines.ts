@@ -7,7 +7,7 @@ import type { HeadlinePhrase } from "../src/wording/headline.ts";
 type None = Record<never, never>;
 type Value = { edn: string; json?: string };
 type ReadResult = string | readonly string[] | null;
-type HistoryTerms = { isClient?: true; server?: string; isKeyless?: true };
+type HistoryParams = { isClient?: true; server?: string; isKeyless?: true };
 
 interface Promised {
   "all-offsets-shifted": { shift: number };
@@ -84,8 +84,8 @@ interface Promised {
   "invariant-broken": { name: string };
   "invariant-violated": { message: string };
   "key-always-polled-empty": { key: string };
-  "key-not-linearizable": { key: string } & HistoryTerms;
-  "key-undecided": { key: string } & HistoryTerms;
+  "key-not-linearizable": { key: string } & HistoryParams;
+  "key-undecided": { key: string } & HistoryParams;
   "killed-by-signal": { node: string; signal: string };
   "last-read-failed": { node: string };
   "last-reads-undecided": None;
@@ -108,7 +108,7 @@ interface Promised {
   "message-not-json": { node: string };
   "message-storm": { count: number };
   "messages-share-line": { node: string };
-  "mixed-keys": HistoryTerms & { node: string };
+  "mixed-keys": HistoryParams & { node: string };
   "model-allows-only": {
     call: string;
     outcome:
@@ -160,7 +160,7 @@ interface Promised {
   "output-limit-exceeded": { node: string; amount: string; stream: string };
   "own-record-polled": { key: string; value: string | Value };
   "partitions-without-effect": { messages: number; partitions: number };
-  "phantom-element": HistoryTerms & { node: string; key: string; value: string };
+  "phantom-element": HistoryParams & { node: string; key: string; value: string };
   "power-loss-unsimulated": None;
   "queue-element-lost": { value: string };
   "queue-element-unexpected": { value: string; reason: string };
@@ -169,7 +169,7 @@ interface Promised {
     earlier: { kind: string; line: string | null };
     later: { kind: string; line: string | null };
   };
-  "read-is-not-a-list": HistoryTerms & { node: string; key: string; value: string };
+  "read-is-not-a-list": HistoryParams & { node: string; key: string; value: string };
   "reads-and-writes-linearizable": None;
   "rebalances-assumed": { count: number };
   "record-duplicated": { key: string; value: string | Value; offsetCount: number };
@@ -203,7 +203,7 @@ interface Promised {
       | { type: string };
     firstTo: string;
     secondTo: string;
-  } & HistoryTerms;
+  } & HistoryParams;
   "register-failed-update-applied": {
     key: string;
     operation: { f: string; found: string | null; written: string | null; node: string };
@@ -214,7 +214,7 @@ interface Promised {
     key: string;
     value: string;
     isNull: boolean;
-  } & HistoryTerms;
+  } & HistoryParams;
   "register-matching-cas-rejected": {
     node: string;
     f: string;
@@ -225,9 +225,9 @@ interface Promised {
       | { type: string; error: string | null }
       | { type: string };
     value: string;
-  } & HistoryTerms;
+  } & HistoryParams;
   "register-null-reads": { count: number; readCount: number; node: string };
-  "register-read-got-error-22": { node: string; key: string } & HistoryTerms;
+  "register-read-got-error-22": { node: string; key: string } & HistoryParams;
   "register-reply-fits-no-order": {
     node: string;
     f: string;
@@ -237,7 +237,7 @@ interface Promised {
       | { type: string; output: string | null }
       | { type: string; error: string | null }
       | { type: string };
-  } & HistoryTerms;
+  } & HistoryParams;
   "register-result-fits-no-order": {
     node: string;
     f: string;
@@ -248,7 +248,7 @@ interface Promised {
       | { type: string; error: string | null }
       | { type: string };
     operation: { f: string; found: string | null; written: string | null; node: string };
-  } & HistoryTerms;
+  } & HistoryParams;
   "register-results-conflict": {
     node: string;
     f: string;
@@ -259,7 +259,7 @@ interface Promised {
       | { type: string; error: string | null }
       | { type: string };
     count: number;
-  } & HistoryTerms;
+  } & HistoryParams;
   "register-stale-result": {
     node: string;
     f: string;
@@ -271,7 +271,7 @@ interface Promised {
       | { type: string };
     operation: { f: string; found: string | null; written: string | null; node: string };
     earlier: { f: string; found: string | null; written: string | null };
-  } & HistoryTerms;
+  } & HistoryParams;
   "register-value-never-written": {
     node: string;
     f: string;
@@ -283,7 +283,7 @@ interface Promised {
       | { type: string };
     operation: { f: string; found: string | null; written: string | null; node: string };
     hasFailedUpdate: boolean;
-  } & HistoryTerms;
+  } & HistoryParams;
   "replied-only-to-init": { node: string; type: string };
   "replied-twice": { node: string; type: string; client: string };
   "replied-with-unexpected-error": {
@@ -302,7 +302,7 @@ interface Promised {
     isUnsent?: true;
     cause?: string;
   };
-  "reply-invents-write": HistoryTerms & { node: string; requested: Value; returned: Value };
+  "reply-invents-write": HistoryParams & { node: string; requested: Value; returned: Value };
   "reply-lacks-field": { node: string; type: string; name: string; isUnsent?: true; cause?: string };
   "reply-lacks-newline": { node: string; client: string };
   "reply-late": { node: string; type: string; latency: number; wasQueued?: true };
@@ -336,19 +336,19 @@ interface Promised {
   "totals-differ": { reads: readonly { node: string | null; total: string }[] };
   "transactions-polled-each-other": None;
   "transactions-violate-model": { count: number; model: string };
-  "txn-aborted-read": HistoryTerms & { node: string; key: string; value: string };
+  "txn-aborted-read": HistoryParams & { node: string; key: string; value: string };
   "txn-cycle": { count: number };
-  "txn-duplicate-element": HistoryTerms & { node: string; key: string; value: string; count: number };
-  "txn-future-read": HistoryTerms & { node: string; key: string; value: string };
-  "txn-garbage-read": HistoryTerms & { node: string; key: string; value: string };
-  "txn-incompatible-order": HistoryTerms & {
+  "txn-duplicate-element": HistoryParams & { node: string; key: string; value: string; count: number };
+  "txn-future-read": HistoryParams & { node: string; key: string; value: string };
+  "txn-garbage-read": HistoryParams & { node: string; key: string; value: string };
+  "txn-incompatible-order": HistoryParams & {
     node: string;
     key: string;
     result: ReadResult;
     otherNode: string;
     otherResult: ReadResult;
   };
-  "txn-intermediate-read": HistoryTerms & { node: string; key: string; value: string; finalValue: string };
+  "txn-intermediate-read": HistoryParams & { node: string; key: string; value: string; finalValue: string };
   "txn-lost-update": {
     client: string;
     otherClient: string;
@@ -356,25 +356,25 @@ interface Promised {
     result: ReadResult;
   };
   "txn-never-replicated": None;
-  "txn-non-repeatable-read": HistoryTerms & {
+  "txn-non-repeatable-read": HistoryParams & {
     node: string;
     key: string;
     result: ReadResult;
     earlierResult: ReadResult;
   };
-  "txn-own-write-missed": HistoryTerms & {
+  "txn-own-write-missed": HistoryParams & {
     node: string;
     key: string;
     result: ReadResult;
     value: string;
   };
-  "txn-read-contradicts-own-steps": HistoryTerms & {
+  "txn-read-contradicts-own-steps": HistoryParams & {
     node: string;
     key: string;
     result: ReadResult;
   };
-  "txn-read-skew": HistoryTerms & { node: string; key: string; missedKey: string };
-  "txn-reordered-appends": HistoryTerms & { node: string; key: string; first: string; second: string };
+  "txn-read-skew": HistoryParams & { node: string; key: string; missedKey: string };
+  "txn-reordered-appends": HistoryParams & { node: string; key: string; first: string; second: string };
   "txn-replicas-diverge": {
     key: string;
     node: string;
@@ -382,12 +382,12 @@ interface Promised {
     otherNode: string;
     otherResult: ReadResult;
   };
-  "txn-reply-alters-step": HistoryTerms & {
+  "txn-reply-alters-step": HistoryParams & {
     node: string;
     requested: { f: string; key: string; value: ReadResult };
     returned: { f: string; key: string; value: ReadResult } | null;
   };
-  "txn-stale-read": HistoryTerms & {
+  "txn-stale-read": HistoryParams & {
     node: string;
     key: string;
     result: ReadResult;

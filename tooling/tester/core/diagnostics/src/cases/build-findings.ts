@@ -6,7 +6,7 @@
  */
 
 import { lazily, type Nanoseconds, type Run, type SourceLocation } from "@gossip-glomers/trace";
-import { operationMessageIds } from "../evidence/operations.ts";
+import { listOperationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import { namesCause } from "../finding/proven-cause.ts";
@@ -144,9 +144,9 @@ export function buildFindingsByNode<Anomaly>(
   getNode: (anomaly: Anomaly) => string | undefined,
   explain: (anomaly: Anomaly) => FindingCase,
 ): readonly Finding[] {
-  return [...Map.groupBy(anomalies, getNode).values()].flatMap((ofNode) => {
-    const cases = ofNode.slice(0, MAX_DETAILED_CASES).map((anomaly) => () => explain(anomaly));
-    return buildFindings(run, kind, severity, cases, { omittedCount: ofNode.length - cases.length });
+  return [...Map.groupBy(anomalies, getNode).values()].flatMap((nodeAnomalies) => {
+    const cases = nodeAnomalies.slice(0, MAX_DETAILED_CASES).map((anomaly) => () => explain(anomaly));
+    return buildFindings(run, kind, severity, cases, { omittedCount: nodeAnomalies.length - cases.length });
   });
 }
 
@@ -195,7 +195,7 @@ function completeCase(run: Run, kind: FindingKind, { headline, steps = [], key, 
 }
 
 function listMessageIds(run: Run, { messages, operations = [] }: FindingCase): readonly number[] {
-  return messages ?? operations.flatMap((index) => operationMessageIds(run, index));
+  return messages ?? operations.flatMap((index) => listOperationMessageIds(run, index));
 }
 
 function findNode(run: Run, { node, operations = [] }: FindingCase): string | null {

@@ -30,7 +30,7 @@ export function explainMissedWrite(run: Run, missed: MissedWrite): CauseWithFaul
   if (writing === null || reading === null) return undefined;
   // A read cannot be blamed for missing a write that no node had received yet.
   if (Journal.of(run).arrivalPosition(writing.request) > reading.handlerReplyPosition) return undefined;
-  if (listHandlerCalls(run, reading).length > 0) return explainReadOfService(run, read, key);
+  if (listHandlerCalls(run, reading).length > 0) return explainServiceBackedRead(run, read, key);
 
   const restart = explainRestart(run, reading.node, write.time, read.time);
   if (restart !== undefined && !mayBeInService(run, missed.value, writing)) return restart;
@@ -51,7 +51,7 @@ function mayBeInService(run: Run, value: Datum, writing: Handling): boolean {
  * Explains a wrong read in one of two ways: a service returned a stale value, or the handler never called the
  * service.
  */
-export function explainReadOfService(run: Run, read: Operation, key: string): Cause | undefined {
+export function explainServiceBackedRead(run: Run, read: Operation, key: string): Cause | undefined {
   if (findHandling(run, read) === null) return undefined;
   return explainStaleInput(run, read, key) ?? explainReadWithoutServiceCall(run, read);
 }

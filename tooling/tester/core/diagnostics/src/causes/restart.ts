@@ -8,7 +8,7 @@
 
 import { findNodes, isInForce, listCrashes, type Nanoseconds, type Run } from "@gossip-glomers/trace";
 import type { CauseWithFaults } from "../finding/cause.ts";
-import { faultSteps } from "../steps/fault-steps.ts";
+import { listFaultSteps } from "../steps/fault-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 
 type Crash = ReturnType<typeof listCrashes>[number];
@@ -34,22 +34,22 @@ export function explainRestart(
     // Use the same signature as for a single kill, so that the shrinker treats both as one cause.
     return { facts: [phrase("killed-repeatedly", { node, times })], signature: "killed-in-between" };
   }
-  const others = listCrashesOfAllOthers(run, crash);
+  const others = listOtherCrashesInOutage(run, crash);
   return {
     facts: [phrase("killed-in-between", { node, at: crash.from, others: others.map((other) => other.node) })],
-    faultSteps: faultSteps(run, confirmedAt, repliedAt, [crash, ...others]),
+    faultSteps: listFaultSteps(run, confirmedAt, repliedAt, [crash, ...others]),
   };
 }
 
 function isTotalOutage(run: Run, crash: Crash): boolean {
-  return findNodes(run.messages.values()).length === 1 || listCrashesOfAllOthers(run, crash).length > 0;
+  return findNodes(run.messages.values()).length === 1 || listOtherCrashesInOutage(run, crash).length > 0;
 }
 
 /**
  * Returns the other nodes' crashes if the whole cluster was down at some point during `crash`, or else an
  * empty list. A total outage loses all in-memory copies of a write.
  */
-function listCrashesOfAllOthers(run: Run, crash: Crash): readonly Crash[] {
+function listOtherCrashesInOutage(run: Run, crash: Crash): readonly Crash[] {
   const crashes = listCrashes(run);
   const nodeCount = findNodes(run.messages.values()).length;
   for (const { from } of crashes.filter((other) => isInForce(crash, other.from))) {

@@ -19,10 +19,10 @@ import {
 import { listHandlerCalls, listHandlerReads } from "../evidence/handler-activity.ts";
 import { findHandling } from "../evidence/handling.ts";
 import {
+  identifyServiceKey,
   isStaleRead,
   KEY_DOES_NOT_EXIST,
   listServiceCalls,
-  nameEntry,
   type ServiceCall,
 } from "../evidence/service-calls.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
@@ -41,10 +41,10 @@ export function explainStaleInput(run: Run, operation: Operation, key?: string):
     (call) => key === undefined || mayConcernKey(run, call.key, key),
   );
   // Check only the last read of each key, because a node may retry until it gets a fresh value.
-  for (const read of new Map(reads.map((call) => [nameEntry(call), call])).values()) {
+  for (const read of new Map(reads.map((call) => [identifyServiceKey(call), call])).values()) {
     const stale = explainStaleServiceRead(read, key);
     if (stale === undefined) continue;
-    const facts = [...stale.facts, ...describeLackOfChange(run, read)];
+    const facts = [...stale.facts, ...noteNoChangeSince(run, read)];
     return explainNoOpCas(stale, read, listHandlerCalls(run, handling)) ?? { ...stale, facts };
   }
   return undefined;
@@ -54,7 +54,7 @@ export function explainStaleInput(run: Run, operation: Operation, key?: string):
  * Returns a note if the node changed no key between the missed update and its read. This explains the stale
  * value: seq-kv only guarantees that a node sees the updates that precede the node's last change.
  */
-function describeLackOfChange(run: Run, { node, service, previousUpdate, reply }: ServiceCall): Phrase[] {
+function noteNoChangeSince(run: Run, { node, service, previousUpdate, reply }: ServiceCall): Phrase[] {
   const since = previousUpdate?.reply.id ?? 0;
   const hasChanged = listServiceCalls(run)
     .filter((call) => call.node === node && since <= call.reply.id && call.reply.id < reply.id)

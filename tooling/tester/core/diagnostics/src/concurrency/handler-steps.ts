@@ -9,8 +9,10 @@ import type { Phrase } from "../wording/phrase.ts";
 import type { LockParams, UnitParams } from "../wording/phrases/concurrency.ts";
 import { formatExpression, formatLine } from "./source-lines.ts";
 
-/** A thread's position in the code. `LockCall`, `MemoryAccess` and `ThreadWait` all have this shape. */
-interface Position {
+/**
+ * The source line that a thread has reached. `LockCall`, `MemoryAccess` and `ThreadWait` all have this shape.
+ */
+interface CodeLocation {
   readonly source: SourceLocation;
   readonly goroutine?: number;
   readonly message?: number | null;
@@ -22,7 +24,7 @@ interface Position {
 export function createThreadStep(
   node: string,
   time: Nanoseconds,
-  { source: { file, line }, goroutine, message, resumesAt }: Position,
+  { source: { file, line }, goroutine, message, resumesAt }: CodeLocation,
   phrase: Phrase,
 ): Step {
   // A wait can begin while the nodes are set up, before the trace's time 0.
@@ -39,8 +41,8 @@ export function createThreadStep(
 }
 
 /** Returns the messages, if any, that the threads were handling. */
-export function listHandledMessages(run: Run, positions: readonly Position[]): readonly SendEvent[] {
-  return positions.flatMap(({ message }) =>
+export function listHandledMessages(run: Run, locations: readonly CodeLocation[]): readonly SendEvent[] {
+  return locations.flatMap(({ message }) =>
     typeof message === "number" ? (run.messages.get(message) ?? []) : [],
   );
 }

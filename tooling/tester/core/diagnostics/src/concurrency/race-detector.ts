@@ -25,7 +25,7 @@ const FRAME_LOCATION = /^ {6}(?<location>.*?(?<fileAndLine>[^/]+\.(?:go|s):\d+))
 
 interface Frame {
   /** Whether the frame is in user code, rather than a dependency or the standard library. */
-  readonly isOwn: boolean;
+  readonly isUserCode: boolean;
   /**
    * The full location, such as `/src/node/main.go:41`. Use it to compare lines, because file names can repeat
    * across packages.
@@ -97,13 +97,13 @@ function addLine({ stacks }: RaceReport, line: string, previousLine: string): vo
   }
   const { location, fileAndLine } = FRAME_LOCATION.exec(truncateLine(line))?.groups ?? {};
   if (location === undefined || fileAndLine === undefined) return;
-  const isOwn = findOwner(FRAME_FORMATS.go, `${previousLine.trim()}\n${line}`) === "user";
-  stacks.at(-1)?.frames.push({ isOwn, location, line: fileAndLine, text: [previousLine, line] });
+  const isUserCode = findOwner(FRAME_FORMATS.go, `${previousLine.trim()}\n${line}`) === "user";
+  stacks.at(-1)?.frames.push({ isUserCode, location, line: fileAndLine, text: [previousLine, line] });
 }
 
 /** Prefers the innermost frame in user code. A goroutine started by a library may have none. */
 function selectFrame({ frames }: AccessStack): Frame | undefined {
-  return frames.find(({ isOwn }) => isOwn) ?? frames[0];
+  return frames.find(({ isUserCode }) => isUserCode) ?? frames[0];
 }
 
 /** Returns null for a truncated report. */

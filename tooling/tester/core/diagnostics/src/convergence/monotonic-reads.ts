@@ -31,10 +31,10 @@ export function warnOfNonmonotonicReads<T extends Read>(
   describeLoss: (earlier: T, later: T, node: string) => HeadlinePhrase | undefined,
 ): readonly Finding[] {
   const cases: LazyCase[] = [];
-  for (const [node, ofNode] of Map.groupBy(reads, ({ completion }) => nameNode(run, completion))) {
-    for (const later of ofNode) {
+  for (const [node, nodeReads] of Map.groupBy(reads, ({ completion }) => nameNode(run, completion))) {
+    for (const later of nodeReads) {
       const earlier =
-        ofNode[countBefore(ofNode, ({ completion }) => completion.index, later.invocation.index) - 1];
+        nodeReads[countBefore(nodeReads, ({ completion }) => completion.index, later.invocation.index) - 1];
       const headline = earlier && describeLoss(earlier, later, node);
       if (earlier === undefined || headline === undefined) continue;
       const wasKilled =

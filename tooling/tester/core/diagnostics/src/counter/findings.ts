@@ -19,8 +19,8 @@ import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { hasFailed, listHandlerExchanges } from "../evidence/handler-exchanges.ts";
 import { findHandling } from "../evidence/handling.ts";
-import { operationMessageIds } from "../evidence/operations.ts";
-import { type Cause, stateCause } from "../finding/cause.ts";
+import { listOperationMessageIds } from "../evidence/operations.ts";
+import { type Cause, pickCaseFields } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { Quote } from "../finding/story.ts";
 import type { WitnessOperation } from "../steps/witness-operation.ts";
@@ -111,12 +111,12 @@ function buildWrongTotalCase(
       min: sums.lowest,
       max: sums.highest,
     }),
-    ...stateCause(cause),
+    ...pickCaseFields(cause),
     steps: listWitnessSteps(run, { operations: [describeWrongRead(first), ...adds], cause }),
     label: phrase("label-total", { nodes: [...new Set(nodes)].sort(), readCount: reads.length, total }),
     at: first.time,
     operations: related.map(({ index }) => index),
-    messages: related.flatMap(({ index }) => operationMessageIds(run, index)),
+    messages: related.flatMap(({ index }) => listOperationMessageIds(run, index)),
     details: describeAcknowledgedAdds(run),
   });
 }

@@ -10,7 +10,7 @@ import { explainLoss, type LostWrite, locateLoss } from "../causes/lost-write.ts
 import type { Carriers } from "../evidence/write-fate.ts";
 import type { Cause } from "../finding/cause.ts";
 import { type Add, isAcknowledged, listAddsAt, listCounterNodes } from "./adds.ts";
-import { listPeerMessages } from "./peer-fields.ts";
+import { listPeerMessages } from "./peer-messages.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
 /**

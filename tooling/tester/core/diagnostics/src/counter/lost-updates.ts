@@ -13,25 +13,27 @@ import { Journal, type Run } from "@gossip-glomers/trace";
 import { explainRestart } from "../causes/restart.ts";
 import { explainOverwrite } from "../causes/service-updates.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
-import { nameEntry } from "../evidence/service-calls.ts";
+import { identifyServiceKey } from "../evidence/service-calls.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { hasDecrements, isHandlingAdd, listAdds } from "./adds.ts";
 import { getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
 
-export function explainLostUpdate(run: Run): Cause | undefined {
+export function explainLostCounterUpdate(run: Run): Cause | undefined {
   const updates = listCounterUpdates(run).filter(({ isOk }) => isOk);
   const uninformedWrites = updates.filter(isUninformedWrite);
-  const overOtherNode = uninformedWrites.filter(({ node, previousUpdate }) => previousUpdate?.node !== node);
+  const writesOverOtherNode = uninformedWrites.filter(
+    ({ node, previousUpdate }) => previousUpdate?.node !== node,
+  );
   // The last update of each key matters most. If a node keeps its sum in memory, its next write repairs any
   // earlier loss.
-  const updatesByKey = [...Map.groupBy(updates, nameEntry).values()];
-  const lastUpdates = new Set(updatesByKey.map((ofKey) => ofKey.at(-1)));
+  const updatesByKey = [...Map.groupBy(updates, identifyServiceKey).values()];
+  const lastUpdates = new Set(updatesByKey.map((keyUpdates) => keyUpdates.at(-1)));
   // In a run without negative adds, a decrease proves that an add was lost.
   const onlyGrows = !hasDecrements(listAdds(run));
   const lowersSum = (write: ServiceCall) => onlyGrows && lowersNumber(write);
   const harmful =
-    overOtherNode.find(lowersSum) ??
-    overOtherNode.find((write) => changesNumber(write) || addsToOutdatedRead(run, write));
+    writesOverOtherNode.find(lowersSum) ??
+    writesOverOtherNode.find((write) => changesNumber(write) || addsToOutdatedRead(run, write));
   if (harmful !== undefined) return explainOverwrite(harmful);
 
   const overtaken = explainOvertakenWrite(updatesByKey);

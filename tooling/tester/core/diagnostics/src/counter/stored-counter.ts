@@ -7,10 +7,10 @@
  */
 import { isBetweenNodes, type Run } from "@gossip-glomers/trace";
 import { explainReadWithoutServiceCall, explainStaleInput } from "../causes/service-reads.ts";
-import { listServiceCalls, nameEntry } from "../evidence/service-calls.ts";
+import { identifyServiceKey, listServiceCalls } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";
 import { listCounterNodes, mayBePartialSum } from "./adds.ts";
-import { explainLostUpdate } from "./lost-updates.ts";
+import { explainLostCounterUpdate } from "./lost-updates.ts";
 import { explainKilledNode, explainPartialSum } from "./missing-adds.ts";
 import { getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
 import { explainUnstoredAdds } from "./unstored-adds.ts";
@@ -50,7 +50,7 @@ export function explainStoredCounter(
 function explainWrongUpdates(run: Run, read: WrongRead): Cause | undefined {
   if (!mayBePartialSum(run, read.total)) return explainUnstoredAdds(run, read);
   const nodes = listCounterNodes(run);
-  return explainLostUpdate(run) ?? explainUnstoredAdds(run, read) ?? explainKilledNode(run, nodes);
+  return explainLostCounterUpdate(run) ?? explainUnstoredAdds(run, read) ?? explainKilledNode(run, nodes);
 }
 
 /** The total that the service holds in the end, over all keys. */
@@ -58,7 +58,8 @@ function sumStoredNumbers(run: Run): number {
   const numberByKey = new Map<string, number>();
   for (const update of listCounterUpdates(run)) {
     // Skip a no-op cas, which seq-kv may apply to an old state.
-    if (update.isOk && !isNoOpCas(update)) numberByKey.set(nameEntry(update), getStoredNumber(update));
+    if (update.isOk && !isNoOpCas(update))
+      numberByKey.set(identifyServiceKey(update), getStoredNumber(update));
   }
   return [...numberByKey.values()].reduce((sum, number) => sum + number, 0);
 }

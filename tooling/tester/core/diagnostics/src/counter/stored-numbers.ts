@@ -1,7 +1,7 @@
 /** The calls with which nodes store a counter's numbers in a key-value service. */
 import { isSameDatum } from "@gossip-glomers/checkers";
 import { perRun, type Run } from "@gossip-glomers/trace";
-import { listServiceCalls, nameEntry, type ServiceCall } from "../evidence/service-calls.ts";
+import { identifyServiceKey, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 
 /** A key that does not exist counts as 0. */
 export function getStoredNumber(call: ServiceCall | undefined): number {
@@ -20,6 +20,6 @@ export function isNoOpCas({ type, from, value }: ServiceCall): boolean {
  */
 export const listCounterUpdates: (run: Run) => readonly ServiceCall[] = perRun((run) => {
   const calls = listServiceCalls(run).filter(({ value }) => Number.isInteger(value));
-  const readKeys = new Set(calls.filter(({ type }) => type === "read").map(nameEntry));
-  return calls.filter((call) => call.type !== "read" && readKeys.has(nameEntry(call)));
+  const readKeys = new Set(calls.filter(({ type }) => type === "read").map(identifyServiceKey));
+  return calls.filter((call) => call.type !== "read" && readKeys.has(identifyServiceKey(call)));
 });

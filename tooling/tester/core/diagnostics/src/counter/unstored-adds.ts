@@ -13,7 +13,7 @@
 import { bodyField, countBefore, Journal, type Run } from "@gossip-glomers/trace";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import { listHandlerExchanges } from "../evidence/handler-exchanges.ts";
-import { listAftermath } from "../evidence/request-trail.ts";
+import { listReactionToReply } from "../evidence/request-trail.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -26,7 +26,7 @@ import {
   listCounterNodes,
   sumDeltas,
 } from "./adds.ts";
-import { listPeerMessages } from "./peer-fields.ts";
+import { listPeerMessages } from "./peer-messages.ts";
 import { getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
 import { measureShortfall, type WrongRead } from "./wrong-read.ts";
 
@@ -96,7 +96,7 @@ function explainImbalance(run: Run, balance: Balance): Cause {
     : shortfall > 0 && shortfall <= refusedSum;
   const abandoned = mayBeRefused ? findAbandonedCas(changes) : undefined;
   if (abandoned === undefined) return { ...cause(imbalance), ...citeMisstoredAdd(run, balance) };
-  const aftermath = { ...cause(imbalance), cited: listAftermath(run, abandoned.reply) };
+  const aftermath = { ...cause(imbalance), cited: listReactionToReply(run, abandoned.reply) };
   return joinCauses(aftermath, describeRefusedCas(abandoned));
 }
 

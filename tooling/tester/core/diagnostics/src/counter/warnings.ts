@@ -46,11 +46,11 @@ function warnOfDisagreement(run: Run, { finalReads }: CounterAnalysis): readonly
   if (differing === null) return [];
   const reads = differing.map(({ completion }) => completion);
   return buildFindings(run, "disagreement", "warning", [
-    explainDisagreement(run, reads, "both-totals-are-allowed"),
+    explainDifferentTotals(run, reads, "both-totals-are-allowed"),
   ]);
 }
 
-export function explainDisagreement(
+export function explainDifferentTotals(
   run: Run,
   reads: readonly Operation[],
   reason: "both-totals-are-allowed" | "totals-never-agreed",

@@ -32,7 +32,7 @@ import { findPrecedingInput } from "../evidence/request-trail.ts";
 import { isFrameAt } from "../evidence/same-location.ts";
 import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
-import { listEntries, listOwnExceptions } from "../logs/entries.ts";
+import { listEntries, listUserExceptions } from "../logs/entries.ts";
 import { identifyError, isProgrammingError, withoutNumbers } from "../logs/logged-errors.ts";
 import {
   findLoggedError,
@@ -46,7 +46,7 @@ import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wordin
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findRefusedCall, findTimedOutCall } from "./failed-call.ts";
-import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
+import { type CrashOutput, type FatalMessage, findFatalMessage } from "./fatal-message.ts";
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
 
@@ -83,10 +83,13 @@ interface ExitEvidence {
 function readExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvidence {
   const exit: Exit = { ...fault, stderr: fault.stderr.map(removeColours) };
   const error = findLoggedError(readCrashOutput(run, node, exit, at));
-  const lastWords = { ...collectLastWords(run, node, exit, at, error), isInTimer: exit.timer !== undefined };
-  const fatal = findFatalMessage(run, node, lastWords);
+  const crashOutput = {
+    ...summarizeCrashOutput(run, node, exit, at, error),
+    isInTimer: exit.timer !== undefined,
+  };
+  const fatal = findFatalMessage(run, node, crashOutput);
   const unhandled = fatal !== null && isRejectedType(fatal) ? fatal : null;
-  return { exit, error, errorAt: lastWords.at, fatal, unhandled };
+  return { exit, error, errorAt: crashOutput.at, fatal, unhandled };
 }
 
 function isRejectedType({ message, quotedIn }: FatalMessage): boolean {
@@ -206,13 +209,13 @@ function readCrashOutput(run: Run, node: string, exit: Exit, exitAt: Nanoseconds
   return sliceAtWholeTrace(lines, Math.min(firstRecent, lines.length - exit.stderr.length));
 }
 
-function collectLastWords(
+function summarizeCrashOutput(
   run: Run,
   node: string,
   exit: Exit,
   exitAt: Nanoseconds,
   error: LoggedError | null,
-): Omit<LastWords, "isInTimer"> {
+): Omit<CrashOutput, "isInTimer"> {
   if (error === null) {
     // Check stdout too, because some programs print their error there. In that case, stderr just ends with an
     // ordinary log line.
@@ -285,7 +288,7 @@ export function locateErrorReply(run: Run, reply: SendEvent | undefined): Thrown
   const text = reply && bodyField(reply, "text");
   if (reply === undefined || typeof text !== "string" || text === "") return undefined;
   const [firstLine] = text.split("\n");
-  const errors = listOwnExceptions(listEntries(run, senderOf(reply)));
+  const errors = listUserExceptions(listEntries(run, senderOf(reply)));
   const error = errors.find(({ message }) => message.endsWith(`: ${firstLine}`));
   return error?.frame ? describeThrownError(senderOf(reply), error) : undefined;
 }

@@ -14,7 +14,7 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import { isFrameAt, isSameLocation } from "../evidence/same-location.ts";
-import { pickFromOneLine } from "../evidence/timed-out-calls.ts";
+import { pickIfSameSourceLine } from "../evidence/timed-out-calls.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
 
 /**
@@ -45,7 +45,7 @@ export function findRefusedCall(
     // Skip the request if the error was raised on a different line. In that case the node caught the error
     // and raised it again, for example with `panic(err)`.
     .filter(({ source }) => error.frame === null || isFrameAt(error.frame, source));
-  return pickFromOneLine(calls);
+  return pickIfSameSourceLine(calls);
 }
 
 /**

@@ -33,7 +33,7 @@ export interface FatalMessage {
   readonly quotedIn: string | null;
 }
 
-export interface LastWords {
+export interface CrashOutput {
   /** The error message if there is one. Otherwise the last stdout and stderr lines, most useful first. */
   readonly lines: readonly string[];
   /** The stack trace text for the innermost frame in user code. */
@@ -66,11 +66,11 @@ const QUOTED_TEXT = /(["'`])(?=([^"'`]+)\1)/g;
  */
 const UNWINDING_NS: Nanoseconds = 5e7;
 
-export function findFatalMessage(run: Run, node: string, lastWords: LastWords): FatalMessage | null {
+export function findFatalMessage(run: Run, node: string, crashOutput: CrashOutput): FatalMessage | null {
   const journal = Journal.of(run);
   const received = journal
     .deliveriesTo(node)
-    .filter(({ message, position }) => journal.timeAt(position) <= lastWords.at && !isUnread(run, message))
+    .filter(({ message, position }) => journal.timeAt(position) <= crashOutput.at && !isUnread(run, message))
     .map(({ message }) => message);
   const blame = (message: SendEvent, quotedIn: string | null): FatalMessage => ({
     message,
@@ -78,12 +78,12 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
     quotedIn,
   });
 
-  for (const line of lastWords.lines) {
+  for (const line of crashOutput.lines) {
     const quoted = findQuotedMessage(received, line);
     if (quoted !== undefined) return blame(quoted, line);
   }
 
-  const [error = ""] = lastWords.lines;
+  const [error = ""] = crashOutput.lines;
   const lastAnswered = received.findLastIndex((message) => journal.mayBeAnswered(message));
   const unhandled = received.slice(lastAnswered + 1);
   // If the exit time is unknown, take the first match instead of the last. Later messages may have arrived
@@ -95,11 +95,11 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
     return rejected !== undefined && unhandled.includes(rejected) ? blame(rejected, null) : null;
   }
 
-  const frameWords = splitIdentifiers(lastWords.frame);
-  const batch = lastWords.isInTimer ? [] : listLastBatch(journal, unhandled);
+  const frameWords = splitIdentifiers(crashOutput.frame);
+  const batch = crashOutput.isInTimer ? [] : listLastBatch(journal, unhandled);
   const isNamed = (message: SendEvent) => isNamedIn(frameWords, message);
   const isTrigger = (message: SendEvent) =>
-    blame(message, null).awaitsReply || run.deliveries.get(message.id) === lastWords.at;
+    blame(message, null).awaitsReply || run.deliveries.get(message.id) === crashOutput.at;
   const suspectLists = [
     batch.filter(isNamed),
     received.filter((message) => isNamed(message) && isUnanswered(run, message)),

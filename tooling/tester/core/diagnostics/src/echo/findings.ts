@@ -4,7 +4,7 @@ import type { CompletedCall, EchoAnalysis } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/trace";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
-import { findReplyingNode, operationMessageIds } from "../evidence/operations.ts";
+import { findReplyingNode, listOperationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { describeErrorOutcome } from "../replies/failed-operation.ts";
 import { focusStep, readEcho } from "../steps/focus.ts";
@@ -54,6 +54,6 @@ function locateCall(
   { invocation, completion }: CompletedCall,
 ): Pick<CaseDraft, "at" | "operations" | "messages"> {
   const operations = [invocation.index, completion.index];
-  const messages = operations.flatMap((index) => operationMessageIds(run, index));
+  const messages = operations.flatMap((index) => listOperationMessageIds(run, index));
   return { at: completion.time, operations, messages };
 }

@@ -46,7 +46,7 @@ interface Handler {
   readonly end: TracePosition;
 }
 
-interface FailureSubject {
+interface OperationData {
   readonly data: Datum;
   readonly key: string | undefined;
 }
@@ -73,11 +73,11 @@ export function listHandlerExchanges(
   if (request === undefined || !run.deliveries.has(request.id)) return [];
   const reply = exchangeOf(run, operation.index).reply ?? journal.replyTo(request);
   const end = reply === undefined ? journal.positionAt(operation.time + 1) - 1 : journal.sendPosition(reply);
-  const subject = { data: key ?? findInvocation(run, operation).value, key };
+  const operationData = { data: key ?? findInvocation(run, operation).value, key };
 
   const exchanges: HandlerExchange[] = [];
   const peerEndsByRequest = new Map<string, TracePosition>();
-  for (const exchange of listOwnExchanges(run, { request, end }, subject)) {
+  for (const exchange of listOwnExchanges(run, { request, end }, operationData)) {
     exchanges.push(exchange);
     if (exchange.reply === undefined || exchange.outcome === "open") continue;
     const peer = { request: exchange.request, end: journal.sendPosition(exchange.reply) };
@@ -86,7 +86,7 @@ export function listHandlerExchanges(
     const fingerprint = fingerprintMessage(peer.request);
     if (journal.arrivalPosition(peer.request) < (peerEndsByRequest.get(fingerprint) ?? 0)) continue;
     peerEndsByRequest.set(fingerprint, peer.end);
-    exchanges.push(...listOwnExchanges(run, peer, subject));
+    exchanges.push(...listOwnExchanges(run, peer, operationData));
   }
   return exchanges;
 }
@@ -119,11 +119,19 @@ export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
 export function findOnlyInput(run: Run, sent: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
   const since = journal.positionAt(sent.at - REACTION_NS);
-  const [input, ...rivals] = journal.deliveriesBetween(senderOf(sent), since, journal.sendPosition(sent));
-  return rivals.length === 0 ? input?.message : undefined;
+  const [input, ...otherInputs] = journal.deliveriesBetween(
+    senderOf(sent),
+    since,
+    journal.sendPosition(sent),
+  );
+  return otherInputs.length === 0 ? input?.message : undefined;
 }
 
-function listOwnExchanges(run: Run, handler: Handler, subject: FailureSubject): readonly HandlerExchange[] {
+function listOwnExchanges(
+  run: Run,
+  handler: Handler,
+  operationData: OperationData,
+): readonly HandlerExchange[] {
   const journal = Journal.of(run);
   const node = handler.request.dest;
   const start = journal.arrivalPosition(handler.request);
@@ -134,11 +142,11 @@ function listOwnExchanges(run: Run, handler: Handler, subject: FailureSubject): 
     if (isClient(request.dest) || request.dest === node || journal.requestOf(request) !== undefined) continue;
     const isDuringHandling = journal.sendPosition(request) <= handler.end;
     const isOwn =
-      isReaction(journal, request, inputs) || (isDuringHandling && isAbout(run, request, subject));
+      isReaction(journal, request, inputs) || (isDuringHandling && isAbout(run, request, operationData));
     if (!isOwn) continue;
     const reply = journal.replyTo(request);
     if (reply !== undefined) inputs.add(reply);
-    if (isService(request.dest) && !isAbout(run, request, subject)) continue;
+    if (isService(request.dest) && !isAbout(run, request, operationData)) continue;
     if (isUpdateForSend(journal, request, handler)) continue;
     exchanges.push({ request, reply, outcome: classifyOutcome(run, request, handler.end) });
   }
@@ -164,7 +172,7 @@ function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): b
   });
 }
 
-function isAbout(run: Run, message: SendEvent, { data, key }: FailureSubject): boolean {
+function isAbout(run: Run, message: SendEvent, { data, key }: OperationData): boolean {
   if (!isService(message.dest)) return mayCarry(message, data);
   return key === undefined || mayConcernKey(run, printKey(message), key);
 }

@@ -15,7 +15,7 @@ interface MicroOp {
 const WRITE_FUNCTIONS: ReadonlySet<string> = new Set(["send", "append", "w"]);
 
 /** Understands `broadcast 5`, `add 5`, `write [0 3]`, `cas [0 [3 4]]` and `txn [[:append 9 3]]`. */
-export function valuesWrittenBy({ f, value }: Operation): readonly KeyedDatum[] {
+export function listWrittenValues({ f, value }: Operation): readonly KeyedDatum[] {
   if (f === "broadcast" || f === "add") return [[value]];
   if (!isVector(value)) return [];
   // A register's write has the value `[key value]`.
@@ -49,14 +49,14 @@ export function isReadOnly({ f, value }: Operation): boolean {
  *
  * @param isKeyed tells a register's `read [key value]` from a set's `read [value value]`
  */
-export function valuesReadBy({ f, value }: Operation, isKeyed: boolean): readonly KeyedDatum[] {
+export function listReadValues({ f, value }: Operation, isKeyed: boolean): readonly KeyedDatum[] {
   const items = listItems(value);
   if (f === "read" && isKeyed) return [[items[1] ?? null, String(items[0])]];
   if (f === "read") return items.map((item): KeyedDatum => [item]);
-  return parseMicroOps(items).flatMap(valuesReadByMicroOp);
+  return parseMicroOps(items).flatMap(listReadValuesInMicroOp);
 }
 
-function valuesReadByMicroOp({ f, key, value }: MicroOp): readonly KeyedDatum[] {
+function listReadValuesInMicroOp({ f, key, value }: MicroOp): readonly KeyedDatum[] {
   if (f === "r") return wrapInList(value).map((element): KeyedDatum => [element, String(key)]);
   // A poll has no key. In that position it has a map from each key to its `[offset message]` pairs.
   if (f !== "poll" || !(key instanceof Map)) return [];

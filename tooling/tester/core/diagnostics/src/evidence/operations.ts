@@ -2,7 +2,7 @@
 import { exchangeOf, type Operation, pairCalls, perRun, type Run, senderOf } from "@gossip-glomers/trace";
 
 /** Returns the ids of an operation's request and reply, if they were traced. */
-export function operationMessageIds(run: Run, index: number): readonly number[] {
+export function listOperationMessageIds(run: Run, index: number): readonly number[] {
   const { request, reply } = run.operationEvents.get(index) ?? {};
   return [request, reply].filter((id) => id !== undefined);
 }

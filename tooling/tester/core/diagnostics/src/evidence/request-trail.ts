@@ -86,7 +86,7 @@ export function attributeCalls(run: Run, node: string): ReadonlyMap<SendEvent, S
 }
 
 /** Lists how a node reacted to a reply: its next call, and its answer to the client. */
-export function listAftermath(run: Run, reply: SendEvent): readonly SendEvent[] {
+export function listReactionToReply(run: Run, reply: SendEvent): readonly SendEvent[] {
   const journal = Journal.of(run);
   const end = run.events.at(-1)?.at ?? 0;
   const call = traceCalls(run, reply, end).at(0);

@@ -1,7 +1,7 @@
 import type { SendEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { isFrameAt } from "./same-location.ts";
-import { pickFromOneLine } from "./timed-out-calls.ts";
+import { pickIfSameSourceLine } from "./timed-out-calls.ts";
 
 test.each([
   ["rpc.js", "rpc.js", true],
@@ -19,6 +19,6 @@ test("calls from two files do not come from one line", () => {
   function sendFrom(file: string): SendEvent {
     return { kind: "send", at: 0, id: 0, src: "n0", dest: "n1", body: {}, source: { file, line: 7 } };
   }
-  expect(pickFromOneLine([sendFrom("a.js"), sendFrom("a.js")])).toBeDefined();
-  expect(pickFromOneLine([sendFrom("a.js"), sendFrom("b.js")])).toBeUndefined();
+  expect(pickIfSameSourceLine([sendFrom("a.js"), sendFrom("a.js")])).toBeDefined();
+  expect(pickIfSameSourceLine([sendFrom("a.js"), sendFrom("b.js")])).toBeUndefined();
 });

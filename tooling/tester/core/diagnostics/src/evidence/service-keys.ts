@@ -72,8 +72,8 @@ const inferKeyIndexes = perRun((run): ReadonlyMap<string, number> => {
     if (updates.length < MIN_UPDATES) continue;
     const followsClients = (index: number) =>
       updates.filter(({ matches }) => matches[index]).length >= MIN_MATCHING_SHARE * updates.length;
-    const [keyIndex, ...rivals] = [...(updates[0]?.matches.keys() ?? [])].filter(followsClients);
-    if (keyIndex !== undefined && rivals.length === 0) keyIndexes.set(template, keyIndex);
+    const [keyIndex, ...otherIndexes] = [...(updates[0]?.matches.keys() ?? [])].filter(followsClients);
+    if (keyIndex !== undefined && otherIndexes.length === 0) keyIndexes.set(template, keyIndex);
   }
   return keyIndexes;
 });

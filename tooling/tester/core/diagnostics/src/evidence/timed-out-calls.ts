@@ -20,7 +20,7 @@ import { isSameLocation } from "./same-location.ts";
  * share one source line.
  */
 export function findUnreturnedCall(run: Run, log: LogEvent): SendEvent | undefined {
-  return pickFromOneLine(listUnreturnedCalls(run, log));
+  return pickIfSameSourceLine(listUnreturnedCalls(run, log));
 }
 
 /**
@@ -50,7 +50,7 @@ function listUnreturnedCalls(run: Run, { node, at, thrown }: LogEvent): readonly
     .filter((call) => !hasReturned(findOutcome(run, call, at)));
 }
 
-export function pickFromOneLine([first, ...others]: readonly SendEvent[]): SendEvent | undefined {
+export function pickIfSameSourceLine([first, ...others]: readonly SendEvent[]): SendEvent | undefined {
   const isSameLine = ({ source }: SendEvent) => isSameLocation(source, first?.source);
   return others.every(isSameLine) ? first : undefined;
 }

@@ -17,10 +17,10 @@ test("a value that was sent only to a node without clients does not count as nev
   const flow = ValueFlow.of(runOfEvents(script.events));
   const values = flow.writtenValues.all;
 
-  const [spread] = flow.traceSpreads(values);
+  const [dissemination] = flow.traceDisseminations(values);
 
-  expect(spread?.messages.map(({ dest }) => dest)).toStrictEqual(["n2"]);
-  expect(spread?.listsAllCarriersTo(["n1", "n2"])).toBe(false);
+  expect(dissemination?.messages.map(({ dest }) => dest)).toStrictEqual(["n2"]);
+  expect(dissemination?.listsAllCarriersTo(["n1", "n2"])).toBe(false);
 });
 
 test("room that a refuted path frees goes to a new path, not to one whose start was missed", () => {

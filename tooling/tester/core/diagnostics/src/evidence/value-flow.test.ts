@@ -32,8 +32,8 @@ function findCarriers(
   const flow = ValueFlow.of(runOfEvents([...script.events, ...finalEvents]));
   const written = flow.writtenValues.find(LAST);
   if (written === undefined) throw new Error("the last value was not written");
-  const [spread] = flow.traceSpreads([written]);
-  return { carriers: spread?.messages.map(({ body }) => body), isCertain: spread?.isCertain };
+  const [dissemination] = flow.traceDisseminations([written]);
+  return { carriers: dissemination?.messages.map(({ body }) => body), isCertain: dissemination?.isCertain };
 }
 
 test("the only field with values is their carrier", () => {

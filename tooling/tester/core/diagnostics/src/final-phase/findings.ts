@@ -12,7 +12,7 @@ import {
 import { type Datum, exchangeOf, type Operation, type Run, typeOf } from "@gossip-glomers/trace";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleInput } from "../causes/service-reads.ts";
-import { explainDisagreement } from "../counter/warnings.ts";
+import { explainDifferentTotals } from "../counter/warnings.ts";
 import { listAcknowledged } from "../evidence/log-exchanges.ts";
 import { nameNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -38,7 +38,7 @@ export function explainFinalPhase(run: Run, analysis: FinalPhaseAnalysis): reado
     const reads = disagreement.map(({ completion }) => completion);
     errors.push(
       ...buildFindings(run, "disagreement", "error", [
-        explainDisagreement(run, reads, "totals-never-agreed"),
+        explainDifferentTotals(run, reads, "totals-never-agreed"),
       ]),
     );
   }

@@ -15,7 +15,7 @@ import type { Step } from "./story.ts";
  * The fields of a `Cause` that are passed to `buildCase`. The remaining fields only determine which steps the
  * diagram shows.
  */
-interface StatedCause {
+interface CaseFields {
   /** The facts, in reading order. Their params come from the run's messages, calls and faults. */
   readonly facts: readonly Phrase[];
   /** A fix or rule that follows from the facts. It must not be a question. */
@@ -30,7 +30,7 @@ interface StatedCause {
 }
 
 /** Why an anomaly happened, and what may fix it. */
-export interface Cause extends StatedCause {
+export interface Cause extends CaseFields {
   /** The messages that show the facts. They become steps, and the last is marked as the root cause. */
   readonly cited?: readonly SendEvent[];
   /**
@@ -67,7 +67,7 @@ export function joinCauses(first: Cause, second: Cause): Cause {
 }
 
 /** Picks the fields that `buildCase` needs from an optional cause. */
-export function stateCause(found: Cause | undefined): StatedCause {
+export function pickCaseFields(found: Cause | undefined): CaseFields {
   const { facts = [], advice, signature, lines } = found ?? {};
   return { facts, advice, signature, lines };
 }

@@ -6,7 +6,7 @@ import type { FindingKind } from "./kinds.ts";
  * The basic problems that triage checks for, in order. A deadlock comes before a crash, because Go aborts a
  * program when all goroutines are blocked.
  */
-export const QUESTIONS = [
+export const BASIC_PROBLEMS = [
   "deadlock",
   "crash",
   "data-race",
@@ -17,11 +17,11 @@ export const QUESTIONS = [
   "busy-machine",
 ] as const;
 
-type Question = (typeof QUESTIONS)[number];
+type BasicProblem = (typeof BASIC_PROBLEMS)[number];
 
 export interface FindingTraits {
-  /** Which of the `QUESTIONS` this finding reports, if any. */
-  readonly question: Question | null;
+  /** Which of the `BASIC_PROBLEMS` this finding reports, if any. */
+  readonly question: BasicProblem | null;
   /**
    * Which other failures this finding may have caused. Each level includes the previous levels.
    *

@@ -9,7 +9,7 @@ import type { KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checke
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { findReplyingNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
-import { recordParams } from "../steps/log-records.ts";
+import { toRecordParams } from "../steps/log-records.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainOmission } from "./missing-records.ts";
 import { buildRecordCase } from "./record-case.ts";
@@ -24,7 +24,7 @@ function buildUnseenCase(analysis: LogAnalysis, { key, values, operations }: Log
   const [send, poll] = operations;
   const node = findReplyingNode(analysis.run, poll);
   return buildRecordCase(analysis, {
-    headline: phrase("final-polls-lack-record", { node, ...recordParams(record) }),
+    headline: phrase("final-polls-lack-record", { node, ...toRecordParams(record) }),
     record,
     operations,
     cause: send && poll && explainOmission(analysis.run, { ...record, send }, poll),

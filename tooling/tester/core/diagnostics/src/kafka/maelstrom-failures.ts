@@ -23,7 +23,7 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleInput } from "../causes/service-reads.ts";
 import { findReplyingNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
-import { keyParam, type LogRecord, recordParams } from "../steps/log-records.ts";
+import { type LogRecord, toKeyParam, toRecordParams } from "../steps/log-records.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { buildRecordCase } from "./record-case.ts";
@@ -71,7 +71,7 @@ export function explainHugeOffsets(analysis: LogAnalysis): readonly Finding[] {
     if (highest === undefined || highest.offset < MIN_HUGE_OFFSET) continue;
     const { offset } = highest;
     const record = { key, value: highest.values[0] ?? null };
-    const headline = phrase("record-has-offset", { ...recordParams(record), offset });
+    const headline = phrase("record-has-offset", { ...toRecordParams(record), offset });
     const operations = findObserver(analysis, key, record.value, offset);
     cases.push(buildRecordCase(analysis, { headline, record, operations }));
   }
@@ -99,13 +99,13 @@ function describeFailure(
   switch (kind) {
     case "phantom":
       return phrase("unsent-record-polled", {
-        ...recordParams(record),
+        ...toRecordParams(record),
         node: findReplyingNode(analysis.run, operations[0]),
       });
     case "negative-offset":
-      return phrase("record-has-offset", { ...recordParams(record), offset: offsets[0] ?? 0 });
+      return phrase("record-has-offset", { ...toRecordParams(record), offset: offsets[0] ?? 0 });
     case "only-empty-polls":
-      return phrase("key-always-polled-empty", { key: keyParam(record.key) });
+      return phrase("key-always-polled-empty", { key: toKeyParam(record.key) });
     case "nothing-polled":
       return phrase("no-key-polled");
   }

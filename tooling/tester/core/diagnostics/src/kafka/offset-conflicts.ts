@@ -16,16 +16,16 @@ import { findReplyingNode } from "../evidence/operations.ts";
 import type { Cause } from "../finding/cause.ts";
 import {
   findSentRecord,
-  keyParam,
   type LogRecord,
-  recordParams,
   type SentRecord,
+  toKeyParam,
+  toRecordParams,
 } from "../steps/log-records.ts";
 import { phrase } from "../wording/phrase.ts";
 import { buildRecordCase } from "./record-case.ts";
 
 /** A poll that returned a record at an offset. */
-interface Observation {
+interface PolledOffset {
   readonly poll: Operation;
   readonly offset: number;
 }
@@ -50,14 +50,14 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
   return buildRecordCase(analysis, {
     headline: phrase("offset-shared", {
       nodes: [...new Set(handlers)].sort(),
-      key: keyParam(key),
+      key: toKeyParam(key),
       offset,
       recordCount: values.length,
     }),
     record: { key, value: records[0]?.value ?? values[0] ?? null, otherValues: values },
     operations,
     cause: explainReusedOffset(analysis.run, key, shownRecords),
-    label: phrase("label-offset", { key: keyParam(key), offset }),
+    label: phrase("label-offset", { key: toKeyParam(key), offset }),
   });
 }
 
@@ -72,12 +72,12 @@ function explainAnyMovedRecord(
 ): FindingCase | undefined {
   // A record may have moved into the shared offset or out of it. Try those that moved in first, because they
   // explain the conflict best.
-  const intruders = records.filter((record) => record.offset !== sharedOffset);
-  for (const record of [...intruders, ...records]) {
-    const elsewhere = listObservations(analysis, record).filter(({ offset }) => offset !== record.offset);
-    const observation = elsewhere.find(({ offset }) => offset === sharedOffset) ?? elsewhere[0];
-    if (observation === undefined) continue;
-    const moved = explainMovedRecord(analysis, record, observation);
+  const movedIn = records.filter((record) => record.offset !== sharedOffset);
+  for (const record of [...movedIn, ...records]) {
+    const elsewhere = listPolledOffsets(analysis, record).filter(({ offset }) => offset !== record.offset);
+    const polled = elsewhere.find(({ offset }) => offset === sharedOffset) ?? elsewhere[0];
+    if (polled === undefined) continue;
+    const moved = explainMovedRecord(analysis, record, polled);
     if (moved !== undefined) return moved;
   }
   return undefined;
@@ -88,17 +88,17 @@ export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): Findi
   const { key, values, offsets = [], operations } = logCase;
   const record = { key, value: values[0] ?? null };
   const sent = findSentRecord(analysis, record);
-  const observations = listObservations(analysis, record);
-  const [first] = observations;
+  const polledOffsets = listPolledOffsets(analysis, record);
+  const [first] = polledOffsets;
   // If no poll shows the record at its acknowledged offset, the record was moved rather than stored twice.
-  const hasMoved = sent !== undefined && observations.every(({ offset }) => offset !== sent.offset);
+  const hasMoved = sent !== undefined && polledOffsets.every(({ offset }) => offset !== sent.offset);
   if (hasMoved && first !== undefined) {
     const moved = explainMovedRecord(analysis, sent, first);
     if (moved !== undefined) return moved;
   }
 
   return buildRecordCase(analysis, {
-    headline: phrase("record-duplicated", { ...recordParams(record), offsetCount: offsets.length }),
+    headline: phrase("record-duplicated", { ...toRecordParams(record), offsetCount: offsets.length }),
     record,
     // Add the send explicitly. An indeterminate send has no offset, so the checker omits it from
     // `operations`.
@@ -110,16 +110,16 @@ export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): Findi
 function explainMovedRecord(
   analysis: LogAnalysis,
   record: SentRecord,
-  observation: Observation,
+  polled: PolledOffset,
 ): FindingCase | undefined {
-  const { poll, offset: polledOffset } = observation;
+  const { poll, offset: polledOffset } = polled;
   const node = findReplyingNode(analysis.run, poll);
   if (node === null || record.send.type !== "ok") return undefined;
 
   // If another node gave the same offset to another record, one of the two had to move.
-  const rival = findRival(analysis, record);
-  const records = rival === undefined ? [record] : [record, rival];
-  const params = recordParams(record);
+  const conflicting = findConflictingRecord(analysis, record);
+  const records = conflicting === undefined ? [record] : [record, conflicting];
+  const params = toRecordParams(record);
   return buildRecordCase(analysis, {
     headline: phrase("record-moved", { ...params, node, sentOffset: record.offset, polledOffset }),
     record,
@@ -138,18 +138,18 @@ function explainReusedOffset(run: Run, key: Identity, records: readonly SentReco
   return explainIsolatedNodes(run, node, phrase("advice-one-source-of-offsets"));
 }
 
-function listObservations(analysis: LogAnalysis, { key, value }: LogRecord): readonly Observation[] {
-  const observations: Observation[] = [];
+function listPolledOffsets(analysis: LogAnalysis, { key, value }: LogRecord): readonly PolledOffset[] {
+  const polledOffsets: PolledOffset[] = [];
   for (const { operation, polls } of analysis.readersOf.get(key)?.get(value) ?? []) {
     for (const { offset, value: polledValue } of messagesOf(polls, key) ?? []) {
-      if (polledValue === value && offset !== null) observations.push({ poll: operation, offset });
+      if (polledValue === value && offset !== null) polledOffsets.push({ poll: operation, offset });
     }
   }
-  return observations;
+  return polledOffsets;
 }
 
 /** Finds a record to which another node gave the same offset. */
-function findRival(analysis: LogAnalysis, record: SentRecord): SentRecord | undefined {
+function findConflictingRecord(analysis: LogAnalysis, record: SentRecord): SentRecord | undefined {
   const { key, offset } = record;
   const handler = nameSendHandler(analysis, record);
   for (const value of analysis.writerOf.get(key)?.keys() ?? []) {

@@ -10,7 +10,7 @@ import { findPoll, readOffset } from "../evidence/log-exchanges.ts";
 import { findReplyingNode, nameClient } from "../evidence/operations.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
-import { keyParam, type LogRecord, recordParams, valueParam } from "../steps/log-records.ts";
+import { type LogRecord, toKeyParam, toRecordParams, toValueParam } from "../steps/log-records.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 import { buildRecordCase, labelRecord } from "./record-case.ts";
@@ -27,16 +27,16 @@ export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase)
   const [previousValue = null, value = null] = values;
   const poll = operations.at(-1);
   const client = poll === undefined ? "a client" : nameClient(analysis.run, poll);
-  const params = { ...recordParams({ key, value }), client };
+  const params = { ...toRecordParams({ key, value }), client };
   const headline = isRepetition(logCase)
     ? phrase("record-polled-again", params)
-    : phrase("record-polled-out-of-order", { ...params, previousValue: valueParam(previousValue) });
+    : phrase("record-polled-out-of-order", { ...params, previousValue: toValueParam(previousValue) });
   return buildRecordCase(analysis, {
     headline,
     // Pass a null value, so that the diagram shows the order of the offsets rather than one record.
     record: { key, value: null },
     operations,
-    cause: findCauseOfDisorder(analysis, logCase),
+    cause: findCauseOfWrongOrder(analysis, logCase),
     label: labelRecord({ key, value }),
   });
 }
@@ -46,7 +46,7 @@ function isRepetition({ size }: LogCase): boolean {
   return size === 0;
 }
 
-function findCauseOfDisorder({ run }: LogAnalysis, logCase: LogCase): Cause | undefined {
+function findCauseOfWrongOrder({ run }: LogAnalysis, logCase: LogCase): Cause | undefined {
   const { key, operations } = logCase;
   const isUnsortedReply = operations.length === 1 && !isRepetition(logCase);
   if (isUnsortedReply) return { facts: [], advice: phrase("advice-sort-by-offset") };
@@ -61,7 +61,7 @@ function findCauseOfDisorder({ run }: LogAnalysis, logCase: LogCase): Cause | un
 export function explainNonmonotonicSend(analysis: LogAnalysis, logCase: LogCase): FindingCase {
   const { key, values, operations } = logCase;
   return buildRecordCase(analysis, {
-    headline: phrase("send-offsets-decreased", { key: keyParam(key) }),
+    headline: phrase("send-offsets-decreased", { key: toKeyParam(key) }),
     record: { key, value: values[0] ?? null, otherValues: values },
     operations,
   });
@@ -72,7 +72,7 @@ export function explainAbortedRead(analysis: LogAnalysis, { key, values, operati
   const record = { key, value: values[0] ?? null };
   const node = findReplyingNode(analysis.run, operations.at(-1));
   return buildRecordCase(analysis, {
-    headline: phrase("failed-send-polled", { ...recordParams(record), node }),
+    headline: phrase("failed-send-polled", { ...toRecordParams(record), node }),
     record,
     operations,
     cause: { facts: [], advice: phrase("advice-failed-send-has-no-effect") },
@@ -85,7 +85,7 @@ export function explainPrecommittedRead(
 ): FindingCase {
   const record = { key, value: values[0] ?? null };
   return buildRecordCase(analysis, {
-    headline: phrase("own-record-polled", recordParams(record)),
+    headline: phrase("own-record-polled", toRecordParams(record)),
     record,
     operations,
     cause: { facts: [], advice: phrase("advice-hide-uncommitted-records") },

@@ -8,10 +8,10 @@ import type { Nanoseconds, Operation } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
-import { stateCause } from "../finding/cause.ts";
+import { pickCaseFields } from "../finding/cause.ts";
 import { describeOperation } from "../steps/describe-record.ts";
 import type { RecordFocus } from "../steps/focus-kinds.ts";
-import { keyParam, type LogRecord, recordParams } from "../steps/log-records.ts";
+import { type LogRecord, toKeyParam, toRecordParams } from "../steps/log-records.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -51,7 +51,7 @@ export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): 
   // step.
   const { messages: _, ...findingCase } = buildCase({
     headline,
-    ...stateCause(cause),
+    ...pickCaseFields(cause),
     steps: listWitnessSteps(analysis.run, { operations: shown, cause, key }),
     label: anomaly.label ?? labelRecord(record),
     at: anomaly.at ?? last?.time ?? 0,
@@ -61,6 +61,6 @@ export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): 
 }
 
 export function labelRecord(record: LogRecord): Phrase {
-  if (record.value === null) return phrase("label-key", { key: keyParam(record.key) });
-  return phrase("label-record", recordParams(record));
+  if (record.value === null) return phrase("label-key", { key: toKeyParam(record.key) });
+  return phrase("label-record", toRecordParams(record));
 }

@@ -20,7 +20,7 @@
 import { type DescribedOutcome, formatValue, isSameDatum, readErrorName } from "@gossip-glomers/checkers";
 import { type Run, senderOf } from "@gossip-glomers/trace";
 import { nameHandler } from "../evidence/handling.ts";
-import { findHistoryTerms } from "../steps/history-terms.ts";
+import { findHistoryParams } from "../steps/history-params.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { RegisterResult } from "../wording/phrases/linearizability.ts";
@@ -29,17 +29,17 @@ import { type Conflict, type RegisterCall, summarizeCall } from "./operations.ts
 export function chooseHeadline(run: Run, conflict: Conflict): HeadlinePhrase {
   const { partners, unlinearizable } = conflict;
   const result = describeResult(run, unlinearizable);
-  if ([...partners, unlinearizable].some(isObservation)) return nameObservation(conflict, result);
+  if ([...partners, unlinearizable].some(isObservation)) return chooseObservationHeadline(conflict, result);
 
   const operation = summarizeCall(run, unlinearizable);
   const [partner] = partners;
   if (partner === undefined) {
-    const suppliers = listSuppliers(conflict);
-    return suppliers.every(({ outcome }) => outcome === "fail")
+    const attempts = listAttemptedWrites(conflict);
+    return attempts.every(({ outcome }) => outcome === "fail")
       ? phrase("register-value-never-written", {
           ...result,
           operation,
-          hasFailedUpdate: suppliers.length > 0,
+          hasFailedUpdate: attempts.length > 0,
         })
       : phrase("register-result-fits-no-order", { ...result, operation });
   }
@@ -55,7 +55,7 @@ export function chooseHeadline(run: Run, conflict: Conflict): HeadlinePhrase {
   return phrase("register-results-conflict", { ...result, count: partners.length + 1 });
 }
 
-function nameObservation(conflict: Conflict, result: RegisterResult): HeadlinePhrase {
+function chooseObservationHeadline(conflict: Conflict, result: RegisterResult): HeadlinePhrase {
   const { end, expected, outcome } = conflict.unlinearizable;
   const earlier = findSoleEarlierPartner(conflict);
   if (earlier === undefined || isObservation(earlier)) return phrase("register-reply-fits-no-order", result);
@@ -88,7 +88,7 @@ function findSoleEarlierPartner({ partners, unlinearizable }: Conflict): Registe
 }
 
 /** Lists the updates that tried to write the value seen by `unlinearizable`. Includes failed updates. */
-function listSuppliers({ history, unlinearizable }: Conflict): readonly RegisterCall[] {
+function listAttemptedWrites({ history, unlinearizable }: Conflict): readonly RegisterCall[] {
   return history
     .filter((call) => call !== unlinearizable && call.invokedAt < unlinearizable.completedAt)
     .filter(({ f, newValue }) => f !== "read" && isSameDatum(newValue, unlinearizable.expected));
@@ -101,7 +101,7 @@ function describeResult(run: Run, call: RegisterCall): RegisterResult {
   const outcome = describeOutcome(call);
   const key = formatValue(call.key);
   const from = call.f === "cas" ? summarizeCall(run, call).found : null;
-  return { node, f: call.f, key, from, outcome, ...findHistoryTerms(run, call.end) };
+  return { node, f: call.f, key, from, outcome, ...findHistoryParams(run, call.end) };
 }
 
 function describeOutcome({ f, outcome, expected, end }: RegisterCall): DescribedOutcome {

@@ -21,25 +21,27 @@ export function findMissedUpdate(
   call: RegisterCall,
 ): RegisterCall | undefined {
   if (call.expected === undefined) return undefined;
-  const suppliers = listSuppliers(history, call);
-  if (suppliers.length === 0) return undefined;
+  const writers = listPossibleWriters(history, call);
+  if (writers.length === 0) return undefined;
   return listUpdatesBefore(history, call).findLast(
-    (update) =>
-      update.completedAt < call.invokedAt && suppliers.every((supplier) => precedes(supplier, update)),
+    (update) => update.completedAt < call.invokedAt && writers.every((writer) => precedes(writer, update)),
   );
 }
 
 /** Whether `update` came after all possible writers of the value that `call` saw. */
-export function followsAllSuppliers(
+export function followsAllWriters(
   history: readonly RegisterCall[],
   call: RegisterCall,
   update: RegisterCall,
 ): boolean {
-  return listSuppliers(history, call).every((supplier) => precedes(supplier, update));
+  return listPossibleWriters(history, call).every((writer) => precedes(writer, update));
 }
 
 /** Lists the updates that may have written what `call` found, in the order of their invocations. */
-export function listSuppliers(history: readonly RegisterCall[], call: RegisterCall): readonly RegisterCall[] {
+export function listPossibleWriters(
+  history: readonly RegisterCall[],
+  call: RegisterCall,
+): readonly RegisterCall[] {
   return listUpdatesBefore(history, call).filter(({ written }) => isSameDatum(written, call.expected));
 }
 

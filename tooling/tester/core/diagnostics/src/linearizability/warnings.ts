@@ -16,9 +16,9 @@ import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { nameHandler } from "../evidence/handling.ts";
-import { operationMessageIds } from "../evidence/operations.ts";
+import { listOperationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
-import { findHistoryTerms } from "../steps/history-terms.ts";
+import { findHistoryParams } from "../steps/history-params.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findConfirmedFailure, reportsState } from "./applied-failure.ts";
@@ -45,7 +45,7 @@ export function warnOfNullReads(run: Run): readonly Finding[] {
     steps: [],
     at: first.time,
     operations: [first.index],
-    messages: operationMessageIds(run, first.index),
+    messages: listOperationMessageIds(run, first.index),
   });
   return buildFindings(run, "read-of-null", "warning", [explained]);
 }
@@ -77,7 +77,7 @@ function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): 
       key: formatValue(read.key),
       value,
       isNull: false,
-      ...findHistoryTerms(run, read.end),
+      ...findHistoryParams(run, read.end),
     }),
     advice: explainReadWithoutServiceCall(run, read.end)?.advice,
     steps: listWitnessSteps(run, {
@@ -101,7 +101,7 @@ export function warnOfReadsWithError22(run: Run): readonly Finding[] {
 function explainReadWithError22(run: Run, read: RegisterCall): FindingCase {
   return buildCase({
     headline: phrase("register-read-got-error-22", {
-      ...findHistoryTerms(run, read.end),
+      ...findHistoryParams(run, read.end),
       node: nameErrorSource(run, read),
       key: formatValue(read.key),
     }),

@@ -23,12 +23,12 @@ import type { FailureSubject } from "../finding/subject.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import {
-  isMessageRecord,
+  isPlainText,
+  isPrintedMessage,
   type LogEntry,
   listEntries,
   listEntriesWhileOpen,
   MAX_SEARCHED_CHARS,
-  saysSomething,
 } from "./entries.ts";
 import { findCountedError, isQuotedIn, quoteSourceLine, withoutNumbers } from "./logged-errors.ts";
 import { quoteLogs } from "./stderr.ts";
@@ -65,7 +65,7 @@ export function addLogQuotes(
  */
 function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[] {
   const entries = listEntriesWhileOpen(run, request).filter(
-    (entry) => saysSomething(entry) && findCountedError(run, entry) === null,
+    (entry) => isPlainText(entry) && findCountedError(run, entry) === null,
   );
   const groups = [...Map.groupBy(entries, ({ line }) => withoutNumbers(line)).values()];
   const related = groups.filter((group) => !group.every((entry) => followsPeerRequest(run, entry)));
@@ -94,7 +94,7 @@ function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase
   return quoteLogs(
     entries
       .slice(-1)
-      .filter(saysSomething)
+      .filter(isPlainText)
       .filter(({ at }) => !quoted.includes(at)),
   );
 }
@@ -129,7 +129,7 @@ function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
   const latest = journal.timeAt(arrival) + MAX_DELAY_NS;
   const following = listEntries(run, message.dest)
     .filter(({ position, at }) => position > arrival && at <= latest)
-    .filter((entry) => !isMessageRecord(entry));
+    .filter((entry) => !isPrintedMessage(entry));
   const nextInput = journal.deliveriesTo(message.dest).find(({ position }) => position > arrival);
   const immediate = following.filter(
     ({ position }) => nextInput === undefined || position < nextInput.position,

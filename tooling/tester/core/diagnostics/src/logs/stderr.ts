@@ -2,7 +2,7 @@
 import { type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/trace";
 import { removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { listEntries, saysSomething } from "./entries.ts";
+import { isPlainText, listEntries } from "./entries.ts";
 
 /** Enough for an error and what led to it. The run's store has the whole log. */
 const MAX_QUOTED_LINES = 5;
@@ -31,5 +31,5 @@ export function quoteLogs(logs: readonly LogEvent[]): readonly Phrase[] {
  */
 export function quoteLastStderrLines(run: Run, node: string, until: Nanoseconds): readonly Phrase[] {
   const logs = listEntries(run, node).filter(({ at, exception }) => at <= until && exception === undefined);
-  return quoteLogs(logs.slice(-MAX_QUOTED_LINES).filter(saysSomething));
+  return quoteLogs(logs.slice(-MAX_QUOTED_LINES).filter(isPlainText));
 }

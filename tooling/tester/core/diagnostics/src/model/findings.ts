@@ -22,13 +22,18 @@ import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Quote } from "../finding/story.ts";
 import { abbreviateOutcome, describeCall, describeCalls, MAX_VALUE_CHARS } from "../steps/describe-call.ts";
-import { findHistoryTerms } from "../steps/history-terms.ts";
+import { findHistoryParams } from "../steps/history-params.ts";
 import type { WitnessOperation } from "../steps/witness-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "../wording/abbreviate-middle.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { joinPhrases, type Phrase, phrase } from "../wording/phrase.ts";
-import { type DuplicatedCarrier, endIndex, endTime, findDuplicatedUpdate } from "./carriers.ts";
+import {
+  type DuplicatedCarrier,
+  findDuplicatedUpdate,
+  getEndIndex,
+  getEndTime,
+} from "./duplicated-update.ts";
 import { buildLinearization } from "./linearization.ts";
 import { identifyViolation, identifyWrongCall } from "./symptom.ts";
 
@@ -49,7 +54,7 @@ export function explainSpecification(
   { keys, violations }: SpecificationAnalysis,
 ): readonly Finding[] {
   const stuck = keys.filter((result): result is StuckKey => result.deadEnd !== null);
-  stuck.sort((a, b) => endIndex(a.deadEnd.blocked) - endIndex(b.deadEnd.blocked));
+  stuck.sort((a, b) => getEndIndex(a.deadEnd.blocked) - getEndIndex(b.deadEnd.blocked));
   const invalid = stuck.filter(({ valid }) => valid === false);
   const undecided = stuck.filter(({ valid }) => valid === "unknown");
   const errors = [
@@ -111,7 +116,7 @@ function explainKey(run: Run, result: StuckKey): FindingCase {
   const label = key === null ? {} : { label: phrase("label-model-key", { key }) };
   const explained =
     counterexample === null ? explainUndecidedKey(run, result) : explainCounterexample(run, counterexample());
-  return { ...explained, ...label, at: endTime(deadEnd.blocked) };
+  return { ...explained, ...label, at: getEndTime(deadEnd.blocked) };
 }
 
 function explainCounterexample(run: Run, counterexample: Counterexample): FindingCase {
@@ -163,7 +168,7 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
     because,
     signature: facts[0]?.id,
     steps: listWitnessSteps(run, { operations: shown, cause: { ...kill, facts, cited, isInternal: true } }),
-    operations: [...new Set(operations.map(endIndex))],
+    operations: [...new Set(operations.map(getEndIndex))],
     details: isHeadlineComplete ? [] : quoteStates(deadEnd, abbreviate),
   };
 }
@@ -203,7 +208,7 @@ function buildHeadline(
 }
 
 function describeServedCall(run: Run, call: DescribedCall): { call: string; server?: string } {
-  const { server } = findHistoryTerms(run, call.invocation);
+  const { server } = findHistoryParams(run, call.invocation);
   return { call: abbreviateCall(call), ...(server !== undefined && { server }) };
 }
 
@@ -244,7 +249,7 @@ export function describeState(
 
   // If the update was still in progress, only an earlier result shows that it had taken effect.
   const precedesBlocked = (call: DescribedCall) =>
-    call.outcome.type !== "info" && endIndex(call) < blocked.invocation.index;
+    call.outcome.type !== "info" && getEndIndex(call) < blocked.invocation.index;
   const observer = linearization
     .slice(linearization.indexOf(update) + 1)
     .filter((call) => isAmong(call, witness))
@@ -263,7 +268,7 @@ export function describeState(
 /** Returns the last event of `call` before the wrong reply. A later completion would explain nothing. */
 function findLastEventBefore(call: DescribedCall, { blocked }: DeadEnd): Operation {
   const { completion, invocation } = call;
-  return completion && completion.index < endIndex(blocked) ? completion : invocation;
+  return completion && completion.index < getEndIndex(blocked) ? completion : invocation;
 }
 
 /** Quotes the first few possible states with the outcomes that each allows, and counts the rest. */
@@ -321,7 +326,7 @@ function findKill(run: Run, calls: readonly DescribedCall[]): CauseWithFaults | 
     const node = findAskedNode(run, call.invocation);
     const isConfirmedUpdate = call.outcome.type === "ok" && !call.isReadOnly;
     if (node === undefined || !isConfirmedUpdate) continue;
-    const restart = explainRestart(run, node, endTime(call), endTime(last));
+    const restart = explainRestart(run, node, getEndTime(call), getEndTime(last));
     if (restart !== undefined) return restart;
   }
   return undefined;
@@ -348,26 +353,26 @@ function explainUndecidedKey(run: Run, { deadEnd, steps }: StuckKey): FindingCas
       phrase("model-search-undecided-progress", { steps, unknownCount }),
       phrase("advice-smaller-search"),
     ],
-    operations: [endIndex(blocked)],
+    operations: [getEndIndex(blocked)],
     node: findAskedNode(run, blocked.invocation) ?? null,
   };
 }
 
 function explainViolation(run: Run, { message, calls }: ViolatedInvariant): FindingCase {
-  const sorted = calls.toSorted((a, b) => endIndex(a) - endIndex(b));
+  const sorted = calls.toSorted((a, b) => getEndIndex(a) - getEndIndex(b));
   const last = sorted.at(-1);
   return {
     headline: phrase("invariant-violated", { message }),
     steps: listWitnessSteps(run, { operations: describeCalls(sorted) }),
-    operations: sorted.map(endIndex),
-    ...(last !== undefined && { at: endTime(last) }),
+    operations: sorted.map(getEndIndex),
+    ...(last !== undefined && { at: getEndTime(last) }),
   };
 }
 
 /** Sorts the calls by completion, but always puts `last` at the end, even if another call timed out later. */
 function sortByCompletion(calls: readonly DescribedCall[], last: DescribedCall): readonly DescribedCall[] {
   const earlier = calls.filter(({ invocation }) => invocation !== last.invocation);
-  return [...earlier.sort((a, b) => endIndex(a) - endIndex(b)), last];
+  return [...earlier.sort((a, b) => getEndIndex(a) - getEndIndex(b)), last];
 }
 
 function isAmong(call: DescribedCall, calls: readonly Pick<DescribedCall, "invocation">[]): boolean {

@@ -6,7 +6,7 @@
 import type { DeadEnd, DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Run } from "@gossip-glomers/trace";
 import type { FaultRow, Linearization, OperationRow } from "../finding/model-evidence.ts";
-import { faultSteps } from "../steps/fault-steps.ts";
+import { listFaultSteps } from "../steps/fault-steps.ts";
 import { abbreviateMiddle } from "../wording/abbreviate-middle.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -110,13 +110,15 @@ function printResult(outcome: DescribedOutcome, maxChars: number): string {
 }
 
 function listFaultRows(run: Run): readonly FaultRow[] {
-  return faultSteps(run, 0, Number.POSITIVE_INFINITY).map(({ role, phrase: sentence, at, operation }) => ({
-    kind: "fault",
-    position: operation ?? locateExit(run, at),
-    at,
-    role,
-    sentence: render(sentence),
-  }));
+  return listFaultSteps(run, 0, Number.POSITIVE_INFINITY).map(
+    ({ role, phrase: sentence, at, operation }) => ({
+      kind: "fault",
+      position: operation ?? locateExit(run, at),
+      at,
+      role,
+      sentence: render(sentence),
+    }),
+  );
 }
 
 /** A node that exits by itself has no operation in the history, so its row is placed by time. */

@@ -5,7 +5,7 @@
 
 import type { DescribedCall, ViolatedInvariant } from "@gossip-glomers/checkers";
 import type { Symptom } from "../finding/model-evidence.ts";
-import { endIndex } from "./carriers.ts";
+import { getEndIndex } from "./duplicated-update.ts";
 
 export function identifyWrongCall({ invocation, outcome }: DescribedCall): Symptom {
   const error = outcome.type === "fail" ? outcome.error : null;
@@ -18,6 +18,6 @@ export function identifyWrongCall({ invocation, outcome }: DescribedCall): Sympt
  */
 export function identifyViolation({ name, calls }: ViolatedInvariant): Symptom | null {
   if (name !== null) return { type: "property", name };
-  const last = calls.toSorted((a, b) => endIndex(a) - endIndex(b)).at(-1);
+  const last = calls.toSorted((a, b) => getEndIndex(a) - getEndIndex(b)).at(-1);
   return last === undefined ? null : identifyWrongCall(last);
 }

@@ -41,7 +41,7 @@ import type { CaseDraft } from "../cases/build-case.ts";
 import { explainForwardedRefusal } from "../causes/service-updates.ts";
 import { locateErrorReply } from "../crashes/crash.ts";
 import { findOnlyInput } from "../evidence/handler-exchanges.ts";
-import { clientsExpectStateErrors, operationMessageIds } from "../evidence/operations.ts";
+import { clientsExpectStateErrors, listOperationMessageIds } from "../evidence/operations.ts";
 import { traceCalls } from "../evidence/request-trail.ts";
 import { classifyFailure, findErrorReply } from "../exceptions/client-failure.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
@@ -76,12 +76,12 @@ export function explainFirstFailure(run: Run, completion: Operation): Omit<CaseD
     facts: [firstToFail, ...explanation.facts],
     at: time,
     operations: [index],
-    messages: operationMessageIds(run, index),
+    messages: listOperationMessageIds(run, index),
   };
 }
 
 export function explainFailedOperation(run: Run, completion: Operation): CauseWithSteps {
-  const explanation = findReasonOfFailure(run, completion);
+  const explanation = findFailureReason(run, completion);
   if (explanation.facts.length > 0) return explanation;
   const { error = null } = completion;
   const hasTimedOut = isTimeout(run, completion);
@@ -89,7 +89,7 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
   if (error !== null && !hasTimedOut)
     return { ...explanation, facts: [phrase("recorded-error", { error: historyValue(error) })] };
   const hasNoReply = completion.type === "info" || hasTimedOut;
-  const node = nameNode(run, completion);
+  const node = nameReceiver(run, completion);
   return {
     ...explanation,
     facts: [
@@ -101,14 +101,14 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
 }
 
 /** Falls back to "The node" if the run has no trace. */
-function nameNode(run: Run, { index }: Operation): string {
+function nameReceiver(run: Run, { index }: Operation): string {
   return run.operationEvents.get(index)?.node ?? "The node";
 }
 
 /** Like `explainFailedOperation`, but returns no facts if the trace shows no reason. */
-export function findReasonOfFailure(run: Run, completion: Operation): CauseWithSteps {
+export function findFailureReason(run: Run, completion: Operation): CauseWithSteps {
   const { request, reply } = exchangeOf(run, completion.index);
-  const node = nameNode(run, completion);
+  const node = nameReceiver(run, completion);
   const operations = [{ operation: completion, reply: { isWrong: true } }];
   const draw = (cause?: CauseWithFaults) => listWitnessSteps(run, { operations, cause });
 
@@ -132,7 +132,7 @@ export function findReasonOfFailure(run: Run, completion: Operation): CauseWithS
   }
 
   const call = request === undefined ? null : findUnansweredCall(run, request, completion.time);
-  if (request === undefined || call === null || hangsAfterCallsReturn(run, request, call))
+  if (request === undefined || call === null || hangsEvenIfCallsReturn(run, request, call))
     return { facts: [], steps: draw() };
   return { facts: call.facts, steps: draw(call) };
 }
@@ -142,7 +142,7 @@ export function findReasonOfFailure(run: Run, completion: Operation): CauseWithS
  * nothing. A request counts only if it made the same type of call, because it may otherwise be queued behind
  * `hanging`.
  */
-export function hangsAfterCallsReturn(run: Run, hanging: SendEvent, { facts }: UnansweredCall): boolean {
+export function hangsEvenIfCallsReturn(run: Run, hanging: SendEvent, { facts }: UnansweredCall): boolean {
   const isSimilarCall = (call: SendEvent): boolean =>
     Journal.of(run).isRequest(call) && typeOf(call) === facts[0].params.type;
   return clientRequests(run).some(({ request, reply, hasTimedOut, until }) => {

@@ -32,7 +32,7 @@ import {
 } from "../evidence/request-trail.ts";
 import type { Cause } from "../finding/cause.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { describeUnansweredCall, hangsAfterCallsReturn } from "./failed-operation.ts";
+import { describeUnansweredCall, hangsEvenIfCallsReturn } from "./failed-operation.ts";
 
 /**
  * Explains why the request got no reply. The caller should highlight the last message in the returned `cited`
@@ -55,7 +55,7 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   if (open !== undefined) {
     const outcome = findOutcome(run, open, until);
     const call = describeUnansweredCall(open, outcome);
-    if (hangsAfterCallsReturn(run, request, call)) return { facts: [] };
+    if (hangsEvenIfCallsReturn(run, request, call)) return { facts: [] };
     return { ...call, endsInSilence: outcome.kind === "unanswered" };
   }
 

@@ -11,7 +11,7 @@ import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import { explainForwardedRefusal } from "../causes/service-updates.ts";
 import { locateErrorReply } from "../crashes/crash.ts";
-import { findAskedNode, findInvocation, operationMessageIds } from "../evidence/operations.ts";
+import { findAskedNode, findInvocation, listOperationMessageIds } from "../evidence/operations.ts";
 import {
   classifyFailure,
   findErrorReply,
@@ -19,7 +19,7 @@ import {
   quoteReplyInException,
 } from "../exceptions/client-failure.ts";
 import type { Finding } from "../finding/finding.ts";
-import { findReasonOfFailure } from "../replies/failed-operation.ts";
+import { findFailureReason } from "../replies/failed-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { explainMalformedReplies } from "../triage/malformed-reply.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
@@ -58,14 +58,14 @@ function explainException(run: Run, op: Operation): FindingCase {
     ...explanation,
     at: op.time,
     operations: [op.index],
-    messages: operationMessageIds(run, op.index),
+    messages: listOperationMessageIds(run, op.index),
     ...blame,
   });
 }
 
 function explainTimeout(run: Run, op: Operation, node: string): CaseDraft {
   const time = op.time - findInvocation(run, op).time;
-  const { facts, lines, steps } = findReasonOfFailure(run, op);
+  const { facts, lines, steps } = findFailureReason(run, op);
   return {
     headline: phrase("request-timed-out", { node, type: op.f, time }),
     facts,

@@ -19,7 +19,7 @@ import { buildFindings } from "../cases/build-findings.ts";
 import { describeExitCause } from "../crashes/crash.ts";
 import { adviseOnExit, adviseOnLaunch } from "../crashes/launch-advice.ts";
 import type { Finding } from "../finding/finding.ts";
-import { listEntries, listOwnExceptions } from "../logs/entries.ts";
+import { listEntries, listUserExceptions } from "../logs/entries.ts";
 import { findCountedError } from "../logs/logged-errors.ts";
 import { omitBacktraces } from "../logs/stack-trace.ts";
 import { readStderr } from "../logs/stderr.ts";
@@ -112,7 +112,7 @@ function explainTimeout(run: Run, failure: FailedRequest): SetupExplanation {
   const { node, type, msgId } = failure;
   if (hasRepliedLate(run, failure)) return { facts: [phrase("replied-after-timeout")], advice: [] };
   const blockingCall = type === "init" ? findCallBlockingInit(run, node) : null;
-  const error = findLaunchError(run, node) ?? findOwnError(run, node);
+  const error = findLaunchError(run, node) ?? findUserError(run, node);
   const facts = [blockingCall, error].filter((fact) => fact !== null);
   // Advice on the reply's format would distract from a known cause.
   const isExplained = error !== null || failure.hasUnfinishedLine === true || hasUncaughtError(run, node);
@@ -130,8 +130,8 @@ function findLaunchError(run: Run, node: string): Phrase | null {
  * Finds a logged exception from user code. The node may still be running, because an exception in a thread
  * does not end the process.
  */
-function findOwnError(run: Run, node: string): Phrase | null {
-  const entry = listEntries(run, node).find((each) => listOwnExceptions([each]).length > 0);
+function findUserError(run: Run, node: string): Phrase | null {
+  const entry = listEntries(run, node).find((each) => listUserExceptions([each]).length > 0);
   return (entry && findCountedError(run, entry)?.sentence) ?? null;
 }
 

@@ -5,7 +5,7 @@ import { renderStep, type StoryStep } from "../finding/story.ts";
 import { type LogEntry, listEntriesByNode } from "../logs/entries.ts";
 import { drawStart } from "../steps/fault-steps.ts";
 import { messageStep } from "../steps/steps.ts";
-import { throwStep } from "../triage/uncaught-error.ts";
+import { createThrowStep } from "../triage/uncaught-error.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -19,7 +19,7 @@ const SETUP_TYPES: readonly string[] = ["init", "topology"];
  */
 export function listFailedSetupSteps(run: Run): readonly StoryStep[] {
   const exception = findSetupException(run);
-  const thrownStep = exception && renderStep(run, { ...throwStep(exception), isRootCause: true });
+  const thrownStep = exception && renderStep(run, { ...createThrowStep(exception), isRootCause: true });
   if (thrownStep?.visit !== undefined) return [thrownStep];
   const [fault] = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
   const faultSteps = fault?.story.steps ?? [];

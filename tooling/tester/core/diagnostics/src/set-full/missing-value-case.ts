@@ -7,7 +7,7 @@ import type { FindingCase } from "../cases/build-findings.ts";
 import { listEmbeddedNumbers } from "../evidence/carriers.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
-import { stateCause } from "../finding/cause.ts";
+import { pickCaseFields } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
 import { sortSteps } from "../steps/arrange.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
@@ -69,7 +69,7 @@ function explainFromTrace(
   });
   const built = buildCase({
     headline: describeNesting(missing) ?? symptom,
-    ...stateCause(cause),
+    ...pickCaseFields(cause),
     steps: listWitnessSteps(run, buildMissingValueWitness(missing, cause, operations)),
     label: phrase("label-given-to", {
       value: historyValue(element),
@@ -100,12 +100,12 @@ function describeNesting({ lackingNodes, readsAt, value }: MissingValue): Headli
 }
 
 function classifyAbsence(missing: MissingValue): Absence {
-  const { flow, spread, origin, lackingNodes } = missing;
+  const { flow, dissemination, origin, lackingNodes } = missing;
   const forgetful = lackingNodes.filter((node) => findLastReadWith(missing, node) !== undefined);
   if (forgetful.length === lackingNodes.length) return "forgotten";
   if (forgetful.length > 0) return "partly-forgotten";
 
-  const delivered = spread.messages.filter(({ id }) => flow.run.deliveries.has(id));
+  const delivered = dissemination.messages.filter(({ id }) => flow.run.deliveries.has(id));
   const receivers = [origin, ...delivered.map(({ dest }) => dest)];
   if (receivers.some((node) => lackingNodes.includes(node))) return "never-read";
   // Claim "never received" only if we know every message that could have carried the value.
@@ -123,11 +123,11 @@ function showsAllArrivals(missing: MissingValue, steps: readonly Step[]): boolea
 }
 
 /**
- * Whether the value could reach these nodes only through `spread.messages`. False if the nodes use a service,
+ * Whether the value could reach these nodes only through `dissemination.messages`. False if the nodes use a service,
  * which could also pass it on.
  */
-function areAllCarriersKnown({ flow, spread }: MissingValue, nodes: readonly string[]): boolean {
-  return listServiceCalls(flow.run).length === 0 && spread.listsAllCarriersTo(nodes);
+function areAllCarriersKnown({ flow, dissemination }: MissingValue, nodes: readonly string[]): boolean {
+  return listServiceCalls(flow.run).length === 0 && dissemination.listsAllCarriersTo(nodes);
 }
 
 /**

@@ -83,7 +83,7 @@ export function buildMissingValueWitness(
   );
   const route = listRoute(missing, cause.node);
   function viewMessage(message: SendEvent): MessageView {
-    if (message === omission) return { focus: { on: "spread", spread: missing.spread } };
+    if (message === omission) return { focus: { on: "dissemination", dissemination: missing.dissemination } };
     if (suspects.includes(message) && !route.includes(message)) return { mayHaveErased: true };
     return describeCarrier(missing, message);
   }
@@ -141,9 +141,12 @@ function describeRead(
  * If the message is known to carry the value, shows it as delivering the value. Other messages are quoted
  * verbatim.
  */
-function describeCarrier({ flow, spread, lackingNodes }: MissingValue, message: SendEvent): MessageView {
-  if (!spread.isCertain || !spread.messages.includes(message)) return {};
-  const focus: Focus = { on: "spread", spread };
+function describeCarrier(
+  { flow, dissemination, lackingNodes }: MissingValue,
+  message: SendEvent,
+): MessageView {
+  if (!dissemination.isCertain || !dissemination.messages.includes(message)) return {};
+  const focus: Focus = { on: "dissemination", dissemination };
   if (!flow.run.deliveries.has(message.id)) return { focus };
   const gives = [message.dest];
   // Quote the whole body if the receiver ignored the value, since other fields may explain why.

@@ -9,7 +9,7 @@ import { isAskedAgain, readAskedType, type StatsAnalysis, type Tally } from "@go
 import type { Operation, Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
-import { operationMessageIds } from "../evidence/operations.ts";
+import { listOperationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { explainFailedOperation } from "../replies/failed-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
@@ -100,7 +100,7 @@ function explainNeverOk(
       signature: "first-to-fail",
       at: first.time,
       operations,
-      messages: operations.flatMap((index) => operationMessageIds(run, index)),
+      messages: operations.flatMap((index) => listOperationMessageIds(run, index)),
     }),
   ]);
 }

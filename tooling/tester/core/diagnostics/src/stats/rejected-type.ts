@@ -60,8 +60,8 @@ interface Exchange {
 
 export function explainRejectedTypes(run: Run): readonly Finding[] {
   // Skip custom workloads, in which any error may be a regular result.
-  const isOwnWorkload = run.replies !== undefined;
-  if (isOwnWorkload || run.history.every(({ error }) => error === undefined)) return [];
+  const isCustomWorkload = run.replies !== undefined;
+  if (isCustomWorkload || run.history.every(({ error }) => error === undefined)) return [];
   const exchanges = clientRequests(run)
     .filter(({ request }) => !SETUP_TYPES.has(typeOf(request)))
     .map(({ request }): Exchange => ({ request, reply: findOutcome(run, request).reply }));
@@ -69,7 +69,7 @@ export function explainRejectedTypes(run: Run): readonly Finding[] {
   if (findings.length > 0) return findings;
   const servedByAll = exchanges.filter(({ request }) => !LEADER_TYPES.has(typeOf(request)));
   const byNode = [...Map.groupBy(servedByAll, ({ request }) => request.dest)];
-  return byNode.flatMap(([node, ofNode]) => explainExchanges(run, ofNode, node));
+  return byNode.flatMap(([node, nodeExchanges]) => explainExchanges(run, nodeExchanges, node));
 }
 
 function listKeys(request: SendEvent): readonly string[] {
@@ -98,9 +98,9 @@ function explainType(
 ): readonly Finding[] {
   const byCode = [...Map.groupBy(exchanges, readErrorCode)].filter(([code]) => code !== null);
   // A new client polls no keys, which succeeds even on a node that cannot read its logs.
-  const telling = exchanges.filter(({ request }) => type !== "poll" || listKeys(request).length > 0);
+  const informative = exchanges.filter(({ request }) => type !== "poll" || listKeys(request).length > 0);
   const isDominant = ({ length }: readonly Exchange[]) =>
-    length >= MIN_ERRORS && length >= telling.length * MIN_ERROR_SHARE;
+    length >= MIN_ERRORS && length >= informative.length * MIN_ERROR_SHARE;
   const [code = null, rejected = []] = byCode.find(([, group]) => isDominant(group)) ?? [];
   const [first] = rejected;
   const last = rejected.at(-1);

@@ -7,7 +7,7 @@ import {
   type Run,
   type SendEvent,
 } from "@gossip-glomers/trace";
-import { findMixedRow, findOddOutcome } from "../conversation/conversation.ts";
+import { findMixedRow, findUnusualOutcome } from "../conversation/conversation.ts";
 import { findServiceCall, isStaleRead } from "../evidence/service-calls.ts";
 import type { Step, StepFields } from "../finding/story.ts";
 import type { NestedPhrase } from "../wording/params.ts";
@@ -107,7 +107,7 @@ function annotateOutcome<S extends Step>(run: Run, drawn: S): S {
 export function classifyOutcome(run: Run, message: SendEvent): StepOutcome | undefined {
   if (isUnread(run, message)) return "unread";
   const call = findServiceCall(run, message);
-  return call?.reply === message && isStaleRead(call) ? "stale" : findOddOutcome(run, message);
+  return call?.reply === message && isStaleRead(call) ? "stale" : findUnusualOutcome(run, message);
 }
 
 /**

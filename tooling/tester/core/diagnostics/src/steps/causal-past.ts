@@ -20,7 +20,7 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import { mayCarry } from "../evidence/carriers.ts";
-import { valuesWrittenBy } from "../evidence/operation-values.ts";
+import { listWrittenValues } from "../evidence/operation-values.ts";
 import { printKey } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { Step } from "../finding/story.ts";
@@ -41,7 +41,7 @@ interface Moment {
 
 /** A client write that the story shows. `position` is when the request reached the node. */
 interface Write extends Moment {
-  readonly values: ReturnType<typeof valuesWrittenBy>;
+  readonly values: ReturnType<typeof listWrittenValues>;
 }
 
 /**
@@ -101,7 +101,7 @@ function listWrites(run: Run, steps: readonly Step[]): readonly Write[] {
   for (const { role, operation } of steps) {
     const event = operation === undefined ? undefined : run.operationEvents.get(operation);
     if (role !== "request" || event?.node === undefined || event.request === undefined) continue;
-    const values = valuesWrittenBy(event.op);
+    const values = listWrittenValues(event.op);
     const position = Journal.of(run).arrivalPosition({ id: event.request });
     if (values.length > 0) writes.push({ node: event.node, position, values });
   }

@@ -28,7 +28,7 @@ import type { OffsetRange, SentOffset } from "../wording/phrases/kafka.ts";
 import { describeLogRequest } from "./describe-log-request.ts";
 import { describeError } from "./describe-operation.ts";
 import type { RecordFocus } from "./focus-kinds.ts";
-import { findSentRecord, keyParam, type LogRecord, valueParam } from "./log-records.ts";
+import { findSentRecord, type LogRecord, toKeyParam, toValueParam } from "./log-records.ts";
 import type { WitnessOperation } from "./witness-operation.ts";
 
 /** If a poll's offsets form more ranges than this, only their count is shown. */
@@ -117,7 +117,7 @@ function describeCompletion(analysis: LogAnalysis, operation: Operation, focus: 
   const sent: SentOffset[] = [];
   for (const { offset, value } of messagesOf(sends, focus.key) ?? []) {
     if (offset === null || !isInFocus(value, focus)) continue;
-    sent.push({ offset, value: isSingle ? null : valueParam(value) });
+    sent.push({ offset, value: isSingle ? null : toValueParam(value) });
   }
   const polled = messagesOf(polls, focus.key) ?? [];
   const hasPolled = polled.length > 0 || (type === "ok" && f === "poll" && focus.key !== null);
@@ -125,7 +125,7 @@ function describeCompletion(analysis: LogAnalysis, operation: Operation, focus: 
     client: nameClient(analysis.run, operation),
     noun: f === "poll" || (f === "send" && isSingle) ? f : "transaction",
     type,
-    key: keyParam(focus.key),
+    key: toKeyParam(focus.key),
     sent,
     polled: hasPolled ? summarizePoll(analysis, polled, focus) : null,
     reason: error === undefined ? null : describeError(error),
@@ -140,10 +140,10 @@ function isInFocus(value: Identity, focus: RecordFocus): boolean {
 function summarizePoll(analysis: LogAnalysis, polled: readonly Message[], record: LogRecord): Phrase {
   const offsetsOfRecord = listOffsets(polled.filter(({ value }) => value === record.value));
   if (offsetsOfRecord.length > 0)
-    return phrase("polled-record", { value: valueParam(record.value), offsets: offsetsOfRecord });
+    return phrase("polled-record", { value: toValueParam(record.value), offsets: offsetsOfRecord });
 
   const offsets = listOffsets(polled);
-  if (offsets.length === 0) return phrase("polled-nothing", { key: keyParam(record.key) });
+  if (offsets.length === 0) return phrase("polled-nothing", { key: toKeyParam(record.key) });
   for (const [index, offset] of offsets.entries()) {
     const nextOffset = offsets[index + 1] ?? offset;
     if (nextOffset < offset) return phrase("polled-out-of-order", { offset, nextOffset });

@@ -11,7 +11,7 @@ import {
 } from "@gossip-glomers/trace";
 import { listEmbeddedNumbers } from "../evidence/carriers.ts";
 import { nameClient } from "../evidence/operations.ts";
-import { type Spread, ValueFlow } from "../evidence/value-flow.ts";
+import { type Dissemination, ValueFlow } from "../evidence/value-flow.ts";
 import { hasShortBody } from "../wording/body-excerpt.ts";
 import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { appendDeliveryOutcome } from "./quoted-steps.ts";
@@ -44,21 +44,25 @@ function classifyPresence(
 }
 
 /** Describes whether a message carries the value. Returns undefined if the trace is inconclusive. */
-export function describeSpread(run: Run, message: SendEvent, spread: Spread): Phrase | undefined {
+export function describeDissemination(
+  run: Run,
+  message: SendEvent,
+  dissemination: Dissemination,
+): Phrase | undefined {
   const flow = ValueFlow.of(run);
   const { id, dest: to } = message;
   const from = senderOf(message);
-  if (!spread.messages.includes(message)) {
+  if (!dissemination.messages.includes(message)) {
     if (!flow.hasCarrierType(message) || flow.isForOneValue(message)) return undefined;
-    const { value } = spread.writtenValue;
+    const { value } = dissemination.writtenValue;
     return appendDeliveryOutcome(
       run,
       id,
       phrase("step-sends-without", { from, to, type: typeOf(message), value }),
     );
   }
-  if (!spread.isCertain) return undefined;
-  const isRepeat = spread.messages.some(
+  if (!dissemination.isCertain) return undefined;
+  const isRepeat = dissemination.messages.some(
     (earlier) =>
       senderOf(earlier) === from &&
       earlier.dest === to &&

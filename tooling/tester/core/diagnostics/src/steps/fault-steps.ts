@@ -58,7 +58,7 @@ export function isPartition(fault: Fault): fault is Extract<Fault, { grudge: Gru
 }
 
 /** The starts and ends of faults between two times, both inclusive, in order. */
-export function faultSteps(
+export function listFaultSteps(
   run: Run,
   from: Nanoseconds,
   to: Nanoseconds,

@@ -1,7 +1,7 @@
 /** The parts of a message or operation that a step can focus on. `focus.ts` describes them. */
 import type { DescribedCall, Identity, LogAnalysis } from "@gossip-glomers/checkers";
 import type { Datum, SendEvent } from "@gossip-glomers/trace";
-import type { Spread } from "../evidence/value-flow.ts";
+import type { Dissemination } from "../evidence/value-flow.ts";
 import type { LogRecord } from "./log-records.ts";
 
 /** The record that a step is about. */
@@ -26,6 +26,6 @@ type MessageFocus =
   | { readonly on: "in-reply-to"; readonly request: SendEvent }
   | { readonly on: "listed-offset" | "carried-key"; readonly key: string }
   | { readonly on: "polled-pair"; readonly key: string; readonly index: number }
-  | { readonly on: "spread"; readonly spread: Spread };
+  | { readonly on: "dissemination"; readonly dissemination: Dissemination };
 
 export type Focus = OperationFocus | MessageFocus;

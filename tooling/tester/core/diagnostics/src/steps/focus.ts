@@ -27,10 +27,10 @@ import { findStepMessage } from "./arrange.ts";
 import { describeModelCall } from "./describe-call.ts";
 import { describePolledPair, describeRecord } from "./describe-record.ts";
 import { describeKeys } from "./describe-transaction.ts";
-import { describeElement, describeKeyValues, describeSpread } from "./describe-value.ts";
+import { describeDissemination, describeElement, describeKeyValues } from "./describe-value.ts";
 import type { Focus } from "./focus-kinds.ts";
-import { findHistoryTerms } from "./history-terms.ts";
-import { keyParam } from "./log-records.ts";
+import { findHistoryParams } from "./history-params.ts";
+import { toKeyParam } from "./log-records.ts";
 import { cite } from "./steps.ts";
 
 /** Returns the step unchanged if the focus does not apply to its message or operation. */
@@ -41,7 +41,7 @@ export function focusStep(run: Run, step: Step, focus: Focus | undefined): Step 
 
 /** Appends the operation's `:node`, if it comes from a history file that has one. */
 export function addServer(run: Run, step: Step, operation: Operation): Step {
-  const { server } = findHistoryTerms(run, operation);
+  const { server } = findHistoryParams(run, operation);
   if (server === undefined) return step;
   return cite({ ...step, phrase: phrase("step-on-server", { step: step.phrase, server }) });
 }
@@ -110,15 +110,15 @@ function describeMessage(run: Run, step: Step, focus: Focus): Phrase | undefined
       const listing = listings.find(({ reply }) => reply === message);
       return (
         listing &&
-        phrase("step-lists-offset", { node: from, key: keyParam(focus.key), offset: listing.offset })
+        phrase("step-lists-offset", { node: from, key: toKeyParam(focus.key), offset: listing.offset })
       );
     }
     case "polled-pair":
       return describePolledPair(run, message, focus.key, focus.index);
     case "carried-key":
       return describeKeyValues(run, message, focus.key);
-    case "spread":
-      return describeSpread(run, message, focus.spread);
+    case "dissemination":
+      return describeDissemination(run, message, focus.dissemination);
     default:
       return undefined;
   }

@@ -28,9 +28,9 @@ import {
   listHandlerExchanges,
 } from "../evidence/handler-exchanges.ts";
 import { containsError } from "../evidence/message-body.ts";
-import { valuesWrittenBy } from "../evidence/operation-values.ts";
+import { listWrittenValues } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
-import { findServiceCall, nameEntry } from "../evidence/service-calls.ts";
+import { findServiceCall, identifyServiceKey } from "../evidence/service-calls.ts";
 import type { Step } from "../finding/story.ts";
 import { bodyValue } from "../wording/phrase.ts";
 import { findStepMessage, listStepMessages } from "./arrange.ts";
@@ -66,7 +66,7 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
   const handlers = operations.map((operation) => ({
     operation,
     exchanges: listHandlerExchanges(run, operation, key)
-      .filter(({ request }) => !isBesideThePoint(run, request, operation, steps))
+      .filter(({ request }) => !isUnrelatedCall(run, request, operation, steps))
       .toReversed(),
   }));
   const failures = handlers.flatMap((handler) => selectFailures(run, handler, steps));
@@ -78,11 +78,11 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
   });
 
   const written = operations
-    .flatMap(valuesWrittenBy)
+    .flatMap(listWrittenValues)
     .filter(([, writtenKey]) => key === undefined || writtenKey === key)
     .flatMap(([value]) => listScalars(value).map((scalar) => bodyValue(scalar)));
   const quoteExchanges = (exchanges: readonly HandlerExchange[]) =>
-    exchanges.flatMap(listTellingMessages).map((message) => quotedStep(run, message, key, written));
+    exchanges.flatMap(listInformativeMessages).map((message) => quotedStep(run, message, key, written));
   const rank = ({ request }: HandlerExchange) => (request.dest === wrong?.node ? 0 : 1);
   const failureSteps = quoteExchanges(failures.sort((a, b) => rank(a) - rank(b)).slice(0, MAX_FAILURES));
   return { failures: failureSteps, others: quoteExchanges(others) };
@@ -92,11 +92,11 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
  * Whether a service call is irrelevant to the story. Two conditions must hold: the story blames an update to
  * a different key, and we cannot trace the call to `operation`.
  */
-function isBesideThePoint(run: Run, call: SendEvent, operation: Operation, steps: readonly Step[]): boolean {
+function isUnrelatedCall(run: Run, call: SendEvent, operation: Operation, steps: readonly Step[]): boolean {
   const rootCause = steps.find(({ isRootCause }) => isRootCause);
   const blamed = rootCause && findServiceCall(run, findStepMessage(run, rootCause));
   if (blamed === undefined || blamed.type === "read" || !isService(call.dest)) return false;
-  if (nameEntry({ request: call }) === nameEntry(blamed)) return false;
+  if (identifyServiceKey({ request: call }) === identifyServiceKey(blamed)) return false;
   return findTrigger(run, call) !== exchangeOf(run, operation.index).request;
 }
 
@@ -163,7 +163,9 @@ function listEntries(run: Run, handlers: readonly Handler[], steps: readonly Ste
     const storing = exchanges.find(({ request }) => storesWrite(request, operation));
     if (storing !== undefined) calls.push(storing.request);
   }
-  return new Set(calls.filter(({ dest }) => isService(dest)).map((request) => nameEntry({ request })));
+  return new Set(
+    calls.filter(({ dest }) => isService(dest)).map((request) => identifyServiceKey({ request })),
+  );
 }
 
 /**
@@ -188,7 +190,7 @@ function rankExchanges(
   });
   const rank = ({ request, reply }: HandlerExchange) => {
     if (storesWrite(request, operation)) return 0;
-    if (entries.has(nameEntry({ request }))) return 1;
+    if (entries.has(identifyServiceKey({ request }))) return 1;
     return containsError(reply?.body) ? 2 : 3;
   };
   const distinct = keepFirst(
@@ -203,11 +205,11 @@ function storesWrite(call: SendEvent, operation: Operation): boolean {
   if (!isService(call.dest)) return false;
   const stored = bodyField(call, "to") ?? bodyField(call, "value");
   if (stored === undefined) return false;
-  return valuesWrittenBy(operation).some(([value]) => mayCarry({ body: { stored } }, value));
+  return listWrittenValues(operation).some(([value]) => mayCarry({ body: { stored } }, value));
 }
 
 function carriesWrite(message: SendEvent, operation: Operation): boolean {
-  return valuesWrittenBy(operation).some(([value, key]) => mayCarry(message, [value, key ?? null]));
+  return listWrittenValues(operation).some(([value, key]) => mayCarry(message, [value, key ?? null]));
 }
 
 function hasPart(node: string, steps: readonly Step[]): boolean {
@@ -222,7 +224,7 @@ function keepFirst<Item>(items: readonly Item[], identify: (item: Item) => strin
  * Picks which messages of an exchange to show. Omits empty acknowledgements. Also omits a service request,
  * because the step for its reply already describes the request.
  */
-function listTellingMessages({ request, reply, outcome }: HandlerExchange): readonly SendEvent[] {
+function listInformativeMessages({ request, reply, outcome }: HandlerExchange): readonly SendEvent[] {
   if (reply === undefined) return [request];
   if (outcome === "lost") return [request, reply];
   if (isService(request.dest)) return [reply];

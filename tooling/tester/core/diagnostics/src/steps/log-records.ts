@@ -48,12 +48,12 @@ export function wasPolled(analysis: LogAnalysis, { key, value }: LogRecord): boo
   return analysis.acknowledgedReads.get(key)?.has(value) === true;
 }
 
-export function recordParams({ key, value }: LogRecord): RecordParams {
-  return { key: keyParam(key), value: valueParam(value) };
+export function toRecordParams({ key, value }: LogRecord): RecordParams {
+  return { key: toKeyParam(key), value: toValueParam(value) };
 }
 
 /** Abbreviates a key. A short string has no quotation marks. */
-export function keyParam(key: Identity): string {
+export function toKeyParam(key: Identity): string {
   const datum = datumOf(key);
   const isShortString = typeof datum === "string" && datum.length < MAX_PARAM_CHARS;
   return isShortString ? datum : abbreviate(datum, MAX_PARAM_CHARS);
@@ -63,7 +63,7 @@ export function keyParam(key: Identity): string {
  * Abbreviates numbers, and leaves other values for the renderer to format. Strings keep their quotation
  * marks, so the user can see that a node returned "15" instead of 15.
  */
-export function valueParam(value: Identity): Operand {
+export function toValueParam(value: Identity): Operand {
   const datum = datumOf(value);
   return typeof datum === "number" ? abbreviate(datum, MAX_PARAM_CHARS) : historyValue(datum);
 }

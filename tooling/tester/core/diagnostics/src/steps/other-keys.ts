@@ -14,7 +14,12 @@ import {
   type SendEvent,
 } from "@gossip-glomers/trace";
 import { mayCarry } from "../evidence/carriers.ts";
-import { type KeyedDatum, listKeys, valuesReadBy, valuesWrittenBy } from "../evidence/operation-values.ts";
+import {
+  type KeyedDatum,
+  listKeys,
+  listReadValues,
+  listWrittenValues,
+} from "../evidence/operation-values.ts";
 import type { Story } from "../finding/story.ts";
 import { findSubject } from "../finding/subject.ts";
 
@@ -42,7 +47,7 @@ export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story):
     if (op.type === "invoke" || request === undefined) continue;
     const keys = listKeys(op);
     const isAboutOtherKeys = keys.length > 0 && !keys.some((other) => storyKeys.includes(other));
-    const writes = valuesWrittenBy(op).map((written) => ({ request, written }));
+    const writes = listWrittenValues(op).map((written) => ({ request, written }));
     if (op.final === true && op.type === "ok" && reply !== undefined && isAboutOtherKeys) {
       ids.add(request).add(reply);
       omittedWrites.push(...writes);
@@ -71,9 +76,9 @@ function hasNodeLostWrite(run: Run, key: string): boolean {
   const newestByNode = new Map<string | undefined, number>();
   for (const { op, node } of run.operationEvents.values()) {
     if (op.type !== "ok" || !listKeys(op).includes(key)) continue;
-    const written = selectValues(valuesWrittenBy(op));
+    const written = selectValues(listWrittenValues(op));
     versions.push(...written);
-    const seen = [...written, ...selectValues(valuesReadBy(op, true))];
+    const seen = [...written, ...selectValues(listReadValues(op, true))];
     const newest = versions.findLastIndex((version) => seen.includes(version));
     if (newest < (newestByNode.get(node) ?? -1)) return true;
     newestByNode.set(node, newest);

@@ -5,7 +5,7 @@ import type { Step } from "../finding/story.ts";
 import type { Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { sortSteps } from "./arrange.ts";
-import { faultSteps } from "./fault-steps.ts";
+import { listFaultSteps } from "./fault-steps.ts";
 import { messageStep, replyStep, requestStep } from "./steps.ts";
 
 function scripted(write: (script: Script) => void) {
@@ -113,7 +113,7 @@ test("only operations of the nemesis that had an effect become steps", () => {
     nemesis("start-partition", grudge({ n0: [], n1: [] }), 6),
     nemesis("stop-partition", keyword("network-healed"), 7),
   ];
-  const steps = faultSteps(runOfHistory(history), 0, 9);
+  const steps = listFaultSteps(runOfHistory(history), 0, 9);
   expect(steps.map(({ role, phrase: sentence, at }) => `${at} ${role}: ${render(sentence)}`)).toEqual([
     "2 cut: partition starts: n0 n2 | n1",
     "3 killed: n1 is killed",

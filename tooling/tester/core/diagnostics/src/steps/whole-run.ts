@@ -33,7 +33,7 @@ import { render } from "../wording/render.ts";
 import { formatTime } from "../wording/time.ts";
 import { addClause, annotateArrivals, compareMoments, type Moment, sortSteps } from "./arrange.ts";
 import { nameSeries } from "./causal-past.ts";
-import { faultSteps } from "./fault-steps.ts";
+import { listFaultSteps } from "./fault-steps.ts";
 import { focusStep } from "./focus.ts";
 import { type Fold, type Foldable, foldRepeats } from "./fold-repeats.ts";
 import { findMessagesAboutOtherKeys } from "./other-keys.ts";
@@ -96,7 +96,7 @@ function expand(run: Run, finding: Finding, view: StoryView, omitted: ReadonlySe
     ...cited.map(toUnfoldable),
     ...listOperations(run, end, cited, omitted),
     ...listServerMessages(run, end, cited, omitted),
-    ...faultSteps(run, 0, end.at, listFaults(run))
+    ...listFaultSteps(run, 0, end.at, listFaults(run))
       .filter((step) => !cited.some((other) => isSameFault(step, other)))
       .map(toUnfoldable),
   ];

@@ -118,7 +118,7 @@ function isTimeout(crash: TestCrash): boolean {
 function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEvidence): Explanation {
   const { node, status } = crash;
   const logged = nodeLogs.get(node) ?? [];
-  const stderr = readLastWords(logged.length > 0 ? logged : crash.stderr);
+  const stderr = readFinalOutput(logged.length > 0 ? logged : crash.stderr);
   const stdout = crash.stdout.map(truncateLine);
   const fault = { fault: "exited", code: status, signal: null, stdout, stderr } as const;
   const before = listEventsUntilExit(run, node);
@@ -195,7 +195,7 @@ function listEventsUntilExit(run: Run, node: string): readonly TraceEvent[] {
   return run.events.slice(0, Math.max(ignored.position, lastSentPosition) + 1);
 }
 
-function readLastWords(log: readonly string[]): readonly string[] {
+function readFinalOutput(log: readonly string[]): readonly string[] {
   const tailStart = Math.max(log.length - STDERR_TAIL_LINES, 0);
   const fatalIndex = log.findLastIndex((line) => FATAL_LINE.test(line));
   const start = fatalIndex < 0 ? tailStart : Math.min(fatalIndex, tailStart);
@@ -217,7 +217,7 @@ function findInit(run: Run, node: string): SendEvent | undefined {
  */
 function explainTimeout(node: string, request: SendEvent | undefined, evidence: CrashEvidence): Explanation {
   const { run, nodeLogs } = evidence;
-  const stderr = readLastWords(nodeLogs.get(node) ?? []);
+  const stderr = readFinalOutput(nodeLogs.get(node) ?? []);
   const logged = runOfEvents([...run.events, ...toLogEvents(node, stderr, run.events.at(-1)?.at ?? 0)]);
   const type = request === undefined ? "init" : typeOf(request);
   const msgId = request === undefined ? 1 : Number(bodyField(request, "msg_id"));

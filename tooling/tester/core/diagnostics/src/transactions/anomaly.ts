@@ -14,7 +14,7 @@ export interface Anomaly {
   /** The rule of the protocol that a reply breaks. */
   readonly advice?: Advice;
   /** The transaction whose reply the diagram marks as wrong. */
-  readonly victim: Transaction;
+  readonly wrongTxn: Transaction;
   /** The other transactions that the diagram shows. */
   readonly others: readonly Transaction[];
   /** The diagram shows only the keys of these micro-operations. */

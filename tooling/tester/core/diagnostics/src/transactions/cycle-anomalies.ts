@@ -36,7 +36,7 @@ import {
 } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/trace";
 import { nameClient } from "../evidence/operations.ts";
-import { describeParty } from "../steps/history-terms.ts";
+import { describeNodeOrClient } from "../steps/history-params.ts";
 import type { Phenomenon } from "../wording/phenomena.ts";
 import { phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
@@ -67,7 +67,7 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
   const anomaly: Anomaly = {
     phenomenon: namePhenomenon(cycle, misses.length),
     headline: phrase("txn-cycle", { count: cycle.length }),
-    victim: suspect,
+    wrongTxn: suspect,
     others: transactions,
     microOps: dataDependencies.map(({ toStep }) => toStep),
     missedWrites: misses,
@@ -134,11 +134,11 @@ function describePartialRead(
   return {
     phenomenon: "read-skew",
     headline: phrase("txn-read-skew", {
-      ...describeParty(context.run, reader.completion),
+      ...describeNodeOrClient(context.run, reader.completion),
       key: formatValue(seen.toStep.key),
       missedKey: formatValue(miss.toStep.key),
     }),
-    victim: reader,
+    wrongTxn: reader,
     others: [writer],
     microOps: [seen.toStep, miss.toStep],
     missedWrites,

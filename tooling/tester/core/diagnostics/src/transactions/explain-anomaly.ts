@@ -2,7 +2,7 @@
 import type { Transaction, Witness } from "@gossip-glomers/checkers";
 import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
-import { stateCause } from "../finding/cause.ts";
+import { pickCaseFields } from "../finding/cause.ts";
 import { MAX_STEPS } from "../steps/arrange.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -10,7 +10,7 @@ import type { Anomaly } from "./anomaly.ts";
 import type { TransactionContext } from "./context.ts";
 import { describeCycle, toDependency } from "./cycle-anomalies.ts";
 import { describeDependency } from "./dependencies.ts";
-import { findCarrierOfPart, findCause } from "./find-cause.ts";
+import { findCause, findPartialReplication } from "./find-cause.ts";
 import {
   describeAbortedRead,
   describeDuplicateElement,
@@ -53,9 +53,9 @@ export function explainWitness(context: TransactionContext, witness: Witness): E
 function findUnderlyingAnomaly(
   context: TransactionContext,
   { kind, reader }: Witness,
-  { victim, others }: Anomaly,
+  { wrongTxn, others }: Anomaly,
 ): Anomaly | undefined {
-  const suspects = kind === "internal" ? [reader] : [victim, ...others];
+  const suspects = kind === "internal" ? [reader] : [wrongTxn, ...others];
   const alteredReply = findAlteredReplyAmong(context, suspects);
   if (alteredReply !== undefined) return alteredReply;
   const mayBeFutureRead = kind === "cycle" || kind === "internal";
@@ -99,21 +99,21 @@ function findFutureReadAmong(context: TransactionContext, transactions: readonly
 }
 
 export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): ExplainedAnomaly {
-  const { phenomenon, headline, victim, cycle = [] } = anomaly;
+  const { phenomenon, headline, wrongTxn, cycle = [] } = anomaly;
   const cause = findCause(context, anomaly);
-  const others = [...new Set(anomaly.others)].filter((txn) => txn !== victim);
+  const others = [...new Set(anomaly.others)].filter((txn) => txn !== wrongTxn);
   const keys = new Set(anomaly.microOps.map(({ keyIdentity }) => keyIdentity));
   const listedCycle = cycle.length <= MAX_LISTED_DEPENDENCIES ? cycle : [];
 
   const key = String(anomaly.missedWrites?.[0]?.toStep.key ?? anomaly.microOps[0]?.key);
   const steps = listWitnessSteps(context.run, {
     operations: [
-      describeTransaction(victim, keys, { isWrong: true }),
+      describeTransaction(wrongTxn, keys, { isWrong: true }),
       // A cycle can be as long as the history, but a story has room for only a few transactions.
       ...others.slice(0, MAX_STEPS).map((txn) => describeTransaction(txn, keys)),
     ],
     cause,
-    rootCause: findCarrierOfPart(context, anomaly),
+    rootCause: findPartialReplication(context, anomaly),
     key,
     viewMessage: () => ({ focus: { on: "carried-key", key } }),
   });
@@ -121,7 +121,7 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
   const dependencies = listedCycle.map((dependency) => describeDependency(context, dependency));
   const explained = buildCase({
     headline,
-    ...stateCause(cause),
+    ...pickCaseFields(cause),
     advice: cause?.advice ?? anomaly.advice,
     steps: labelRequests(
       steps,
@@ -129,8 +129,8 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
     ),
     quotes: [...definition, ...dependencies],
     key,
-    at: victim.completion.time,
-    operations: [...others, victim].map(({ completion }) => completion.index),
+    at: wrongTxn.completion.time,
+    operations: [...others, wrongTxn].map(({ completion }) => completion.index),
   });
   return {
     ...explained,

@@ -35,7 +35,7 @@ function explainMiss(context: TransactionContext, anomaly: Anomaly, miss: Miss):
  * Finds a peer message that replicated only part of a transaction. The message contains the write that the
  * reader saw, but lacks the write that the reader missed.
  */
-export function findCarrierOfPart(context: TransactionContext, anomaly: Anomaly): SendEvent | undefined {
+export function findPartialReplication(context: TransactionContext, anomaly: Anomaly): SendEvent | undefined {
   const [miss] = anomaly.missedWrites ?? [];
   if (miss?.seenWrite === undefined) return undefined;
   const flow = ValueFlow.of(context.run);

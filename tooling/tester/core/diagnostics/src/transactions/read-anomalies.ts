@@ -36,7 +36,7 @@ import {
   type WitnessOfKind,
 } from "@gossip-glomers/checkers";
 import { type Datum, isVector } from "@gossip-glomers/trace";
-import { describeParty } from "../steps/history-terms.ts";
+import { describeNodeOrClient } from "../steps/history-params.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { QuotedMicroOp } from "../wording/phrases/transactions.ts";
 import { toReadResult } from "../wording/read-result.ts";
@@ -45,7 +45,7 @@ import type { TransactionContext } from "./context.ts";
 
 /** The params that most headlines share: the node that executed a read, and the key. */
 function nameRead(context: TransactionContext, reader: Transaction, step: MicroOperation) {
-  return { ...describeParty(context.run, reader.completion), key: formatValue(step.key) };
+  return { ...describeNodeOrClient(context.run, reader.completion), key: formatValue(step.key) };
 }
 
 /** The values and list elements in `steps`, as a set, because a list can be as long as the history. */
@@ -60,7 +60,7 @@ export function describeAbortedRead(
   return {
     phenomenon: "aborted-read",
     headline: phrase("txn-aborted-read", { ...nameRead(context, reader, step), value: formatValue(value) }),
-    victim: reader,
+    wrongTxn: reader,
     others: [writer],
     microOps: [step],
   };
@@ -83,7 +83,7 @@ export function describeIntermediateRead(
       value: formatValue(value),
       finalValue: formatValue(finalWrite.value),
     }),
-    victim: reader,
+    wrongTxn: reader,
     others: [writer],
     microOps: [step],
     missedWrites: [{ from: reader, fromStep: step, to: writer, toStep: finalWrite, seenWrite }],
@@ -108,7 +108,7 @@ export function describeReorderedAppends(
       first: formatValue(first),
       second: formatValue(second),
     }),
-    victim: reader,
+    wrongTxn: reader,
     others: [writer],
     microOps: [step],
   };
@@ -122,7 +122,7 @@ export function describeGarbageRead(
   return {
     phenomenon: "garbage-read",
     headline: phrase("txn-garbage-read", { ...nameRead(context, reader, step), value: formatValue(value) }),
-    victim: reader,
+    wrongTxn: reader,
     others: [],
     microOps: [step],
   };
@@ -142,7 +142,7 @@ export function describeDuplicateElement(
       value: formatValue(value),
       count,
     }),
-    victim: reader,
+    wrongTxn: reader,
     others: [append.transaction],
     microOps: [step],
   };
@@ -166,7 +166,7 @@ export function describeIncompatibleOrder(
       otherNode: context.nameNode(other),
       otherResult: toReadResult(otherStep.value),
     }),
-    victim: reader,
+    wrongTxn: reader,
     others: [other],
     microOps: [step],
     missedWrites,
@@ -200,7 +200,7 @@ export function describeStaleRead(context: TransactionContext, miss: MissedWrite
       writer: context.nameNode(writer),
       value: formatValue(write.value),
     }),
-    victim: reader,
+    wrongTxn: reader,
     others: [writer],
     microOps: [read],
     missedWrites: [miss],
@@ -217,8 +217,12 @@ export function describeInternalAnomaly(
     .slice(0, reader.steps.indexOf(read))
     .filter(({ keyIdentity }) => keyIdentity === read.keyIdentity);
   const params = { ...nameRead(context, reader, read), result: toReadResult(read.value) };
-  const intruder = findIntruder(context, reader, read, earlierSteps);
-  const evidence = { victim: reader, others: intruder === undefined ? [] : [intruder], microOps: [read] };
+  const concurrentWriter = findConcurrentWriter(context, reader, read, earlierSteps);
+  const evidence = {
+    wrongTxn: reader,
+    others: concurrentWriter === undefined ? [] : [concurrentWriter],
+    microOps: [read],
+  };
 
   // A list keeps all appends, but a register only the last write.
   const ownWrites = earlierSteps.filter(isWrite);
@@ -252,7 +256,7 @@ export function describeInternalAnomaly(
  * Finds another transaction whose write became visible while `reader` was running. To do so, takes the newest
  * value in `read` that does not occur in `earlierSteps`, and returns that value's writer.
  */
-function findIntruder(
+function findConcurrentWriter(
   context: TransactionContext,
   reader: Transaction,
   read: MicroOperation,
@@ -272,7 +276,7 @@ export function findFutureRead(context: TransactionContext, txn: Transaction): A
   return {
     phenomenon: "future-read",
     headline: phrase("txn-future-read", { ...nameRead(context, txn, read), value: formatValue(write.value) }),
-    victim: txn,
+    wrongTxn: txn,
     others: [],
     microOps: [read],
   };
@@ -286,12 +290,12 @@ export function findAlteredReply(context: TransactionContext, txn: Transaction):
   return {
     phenomenon: null,
     headline: phrase("txn-reply-alters-step", {
-      ...describeParty(context.run, txn.completion),
+      ...describeNodeOrClient(context.run, txn.completion),
       requested: quoteMicroOp(context, requested),
       returned: returned === undefined ? null : quoteMicroOp(context, returned),
     }),
     advice: phrase("advice-repeat-every-step"),
-    victim: txn,
+    wrongTxn: txn,
     others: [],
     microOps: txn.requestedSteps,
   };

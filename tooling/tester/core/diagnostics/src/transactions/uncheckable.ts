@@ -11,7 +11,7 @@ import { buildFindings } from "../cases/build-findings.ts";
 import { listItems } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
-import { describeParty } from "../steps/history-terms.ts";
+import { describeNodeOrClient } from "../steps/history-params.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
@@ -86,11 +86,13 @@ export function describeUncheckable(
     const { completion, requested, returned } = altered;
     const steps = { requested: nodeValue(run, requested), returned: nodeValue(run, returned) };
     return {
-      headline: phrase("reply-invents-write", { ...describeParty(run, completion), ...steps }),
+      headline: phrase("reply-invents-write", { ...describeNodeOrClient(run, completion), ...steps }),
       because: [phrase("advice-repeat-every-step")],
     };
   }
-  const [party = { node: "A node" }] = reason.operations.map((operation) => describeParty(run, operation));
+  const [party = { node: "A node" }] = reason.operations.map((operation) =>
+    describeNodeOrClient(run, operation),
+  );
   if (reason.kind === "mixed-keys") {
     const [key, otherKey] = reason.keys;
     const examples = {

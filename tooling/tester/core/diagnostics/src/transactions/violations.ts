@@ -21,7 +21,7 @@ import { isVector } from "@gossip-glomers/trace";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { MAX_STEPS, selectSteps } from "../steps/arrange.ts";
-import { describeParty } from "../steps/history-terms.ts";
+import { describeNodeOrClient } from "../steps/history-params.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { TransactionContext } from "./context.ts";
@@ -93,7 +93,7 @@ function explainScalarRead(context: TransactionContext, { read }: ReadViolation)
   const { transaction, step } = read;
   return {
     headline: phrase("read-is-not-a-list", {
-      ...describeParty(context.run, transaction.completion),
+      ...describeNodeOrClient(context.run, transaction.completion),
       key: formatValue(step.key),
       value: formatValue(step.value),
     }),

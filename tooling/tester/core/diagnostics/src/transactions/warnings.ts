@@ -11,7 +11,7 @@
 import type { TransactionAnalysis } from "@gossip-glomers/checkers";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
-import { areNodesIsolated, explainOutsideChannel } from "../causes/isolated-nodes.ts";
+import { areNodesIsolated, explainHiddenChannel } from "../causes/isolated-nodes.ts";
 import type { Finding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { TransactionContext } from "./context.ts";
@@ -72,7 +72,7 @@ function warnOfMissingReplication(context: TransactionContext): readonly Finding
     if (node !== undefined) askedNodes.add(node);
   }
   if (askedNodes.size < 2 || !areNodesIsolated(run)) return [];
-  if (explainOutsideChannel(run) !== undefined) return [];
+  if (explainHiddenChannel(run) !== undefined) return [];
   const explained = buildCase({
     headline: phrase("txn-never-replicated"),
     details: [phrase("detail-allowed-by-model")],

@@ -149,7 +149,10 @@ function explainDuplicate(run: Run, duplicate: DuplicateReply, mutesNodes: boole
     headline: phrase("replied-twice", { node, type: typeOf(request), client: request.src }),
     facts,
     advice,
-    steps: listWitnessSteps(run, { messages: [request, first], symptom: secondReplyStep(run, node, second) }),
+    steps: listWitnessSteps(run, {
+      messages: [request, first],
+      symptom: createSecondReplyStep(run, node, second),
+    }),
     details: [quoteReply(first), ...quoteSecondReply(second)],
     traits: isMuted ? { reach: "delays", explainsWait: true } : findReach(duplicate),
     at: first.at,
@@ -165,7 +168,7 @@ function findReach(duplicate: DuplicateReply): OwnTraits | undefined {
   return isContradictory(duplicate) ? { reach: "anything" } : undefined;
 }
 
-function secondReplyStep(run: Run, node: string, second: DuplicateReply["second"]): Step {
+function createSecondReplyStep(run: Run, node: string, second: DuplicateReply["second"]): Step {
   if (second.kind === "send") return focusStep(run, messageStep(run, second), { on: "second-reply" });
   return { role: "answer", phrase: phrase("step-replies-again", { node }), at: second.at, node };
 }

@@ -142,7 +142,7 @@ function explainRepetition(run: Run, mostRepeated: Repetition): TrafficCause {
   const outcome = findOutcome(run, failed);
   return {
     facts,
-    shown: listTurnOfLoop(run, repetition, failed),
+    shown: listLoopIteration(run, repetition, failed),
     blamed: outcome.kind === "reply-lost" ? outcome.reply : failed,
   };
 }
@@ -172,7 +172,7 @@ function findFailedCall(run: Run, repetition: Repetition): SendEvent | undefined
  * Lists the messages of one loop iteration: the last successful reply before `failed`, `failed` itself, the
  * reply to `failed`, and the retry.
  */
-function listTurnOfLoop(run: Run, repetition: Repetition, failed: SendEvent): readonly SendEvent[] {
+function listLoopIteration(run: Run, repetition: Repetition, failed: SendEvent): readonly SendEvent[] {
   const isAnswered = (call: SendEvent) =>
     call.id < failed.id && findOutcome(run, call, failed.at).kind === "answered";
   const answered = listCallsOfLoop(run, repetition).findLast(isAnswered);

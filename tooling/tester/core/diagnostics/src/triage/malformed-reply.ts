@@ -41,8 +41,8 @@ const UNUSABLE = phrase("advice-maelstrom-cannot-use-reply");
 
 /** @param operations the operations that ended with a malformed reply */
 export function explainMalformedReplies(run: Run, operations: readonly Operation[]): readonly Finding[] {
-  const groupOf = (op: Operation) => `${findReplier(run, op)} ${op.f}`;
-  return buildFindingsByNode(run, "malformed-reply", "warning", operations, groupOf, (op) => {
+  const identifyGroup = (op: Operation) => `${findReplier(run, op)} ${op.f}`;
+  return buildFindingsByNode(run, "malformed-reply", "warning", operations, identifyGroup, (op) => {
     const { request, reply } = findLastExchange(run, op);
     if (request === undefined || reply === undefined) return explainFromHistory(run, op);
     const invalid = findSchemaViolation(run, request, reply);
@@ -126,18 +126,18 @@ function describeViolation(
   reply: SendEvent,
   { violation }: InvalidReply,
 ): ViolationPhrase {
-  const subject = { node: senderOf(reply), type: typeOf(request) };
+  const params = { node: senderOf(reply), type: typeOf(request) };
   if (violation.problem === "wrong-type") {
-    return phrase("reply-has-wrong-type", { ...subject, found: bodyValue(bodyField(reply, "type")) });
+    return phrase("reply-has-wrong-type", { ...params, found: bodyValue(bodyField(reply, "type")) });
   }
   const name = firstWords(violation.field, MAX_FIELD_NAME_WORDS);
   switch (violation.problem) {
     case "missing-field":
-      return phrase("reply-lacks-field", { ...subject, name });
+      return phrase("reply-lacks-field", { ...params, name });
     case "extra-field":
-      return phrase("reply-has-extra-field", { ...subject, name });
+      return phrase("reply-has-extra-field", { ...params, name });
     default:
-      return phrase("reply-has-wrong-value", { ...subject, name, found: bodyValue(violation.value) });
+      return phrase("reply-has-wrong-value", { ...params, name, found: bodyValue(violation.value) });
   }
 }
 

@@ -60,10 +60,13 @@ export function findError(
   since: Nanoseconds = request.at,
 ): Evidence | null {
   const { node } = request;
-  const isOwn = ({ exception }: LogEntry) => exception?.isInProject;
+  const isFromUserCode = ({ exception }: LogEntry) => exception?.isInProject;
   const meanwhile = listEntriesWhileOpen(run, request);
   const earlier = listEntries(run, node).filter(({ at }) => at >= since && at < request.at);
-  const entry = meanwhile.find(isOwn) ?? meanwhile.findLast(readRuntimeError) ?? earlier.findLast(isOwn);
+  const entry =
+    meanwhile.find(isFromUserCode) ??
+    meanwhile.findLast(readRuntimeError) ??
+    earlier.findLast(isFromUserCode);
   const error = entry && readRuntimeError(entry);
   if (!error) return null;
   const text = abbreviateError(error);

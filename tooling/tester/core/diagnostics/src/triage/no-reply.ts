@@ -36,7 +36,7 @@ import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 import { type Evidence, findError, findWorkUntilEnd } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
-import { findTypePattern } from "./unanswered-types.ts";
+import { describeUnansweredType } from "./unanswered-types.ts";
 
 /** A silent node may leave thousands of requests unanswered. The finding links to the first few. */
 const MAX_LISTED_REQUESTS = 5;
@@ -73,7 +73,7 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   const { node, lastReply, first, requests } = silence;
   const lastReplyAt = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
   const { request } = first;
-  const pattern = findTypePattern(run, first);
+  const pattern = describeUnansweredType(run, first);
   const evidence =
     findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
     findError(run, first, lastReplyAt) ??
@@ -113,7 +113,7 @@ function describeSilence({ node, lastReply, first, requests }: Silence): Headlin
 export function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const { node, request, at, until } = skipped;
   const client = request.src;
-  const pattern = findTypePattern(run, skipped);
+  const pattern = describeUnansweredType(run, skipped);
   const cause = explainUnanswered(run, request);
   const isQuiet = cause.cited === undefined && wasQuietWhileOpen(run, skipped);
   const evidence: Evidence | null =

@@ -19,7 +19,7 @@ import { buildFindings } from "../cases/build-findings.ts";
 import { describeThrownError } from "../crashes/crash.ts";
 import type { Finding } from "../finding/finding.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
-import { listEntriesByNode, listOwnExceptions } from "../logs/entries.ts";
+import { listEntriesByNode, listUserExceptions } from "../logs/entries.ts";
 import { isProgrammingError, quoteRestOfError, withoutNumbers } from "../logs/logged-errors.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
 import { readStderr } from "../logs/stderr.ts";
@@ -40,7 +40,7 @@ const MAX_ERROR_WORDS = 10;
  * Matches errors that almost always indicate a bug, even without a stack frame in user code. Excludes
  * `KeyError` and `ValueError`, because programs may raise and catch those on purpose.
  */
-const CERTAIN_MISTAKE = /\b((Attribute|Name|Reference|Type|UnboundLocal)Error|NullPointerException): .*/;
+const CERTAIN_BUG = /\b((Attribute|Name|Reference|Type|UnboundLocal)Error|NullPointerException): .*/;
 
 /** A log line that records a message, which may carry another node's error. */
 const MESSAGE_LOG = /in_reply_to/;
@@ -103,7 +103,7 @@ const listRepeatedErrorsByNode = perRun((run: Run): ReadonlyMap<string, readonly
   return new Map(
     entriesByNode.map(([node, entries]) => [
       node,
-      listRepeatedErrors(readStderr(run, node), listOwnExceptions(entries)),
+      listRepeatedErrors(readStderr(run, node), listUserExceptions(entries)),
     ]),
   );
 });
@@ -135,17 +135,15 @@ function pickRepeated(errors: readonly LoggedError[]): readonly LoggedError[] {
   return groups.filter((group) => group.length >= MIN_OCCURRENCES).flatMap((group) => group.slice(0, 1));
 }
 
-/** Lists the lines that match `CERTAIN_MISTAKE`, unless the same error also has a stack trace. */
+/** Lists the lines that match `CERTAIN_BUG`, unless the same error also has a stack trace. */
 function listUntracedErrors(
   lines: readonly string[],
   traced: readonly LoggedError[],
 ): readonly LoggedError[] {
-  const known = new Set(
-    traced.map(({ message }) => withoutNumbers(CERTAIN_MISTAKE.exec(message)?.[0] ?? "")),
-  );
+  const known = new Set(traced.map(({ message }) => withoutNumbers(CERTAIN_BUG.exec(message)?.[0] ?? "")));
   const errors: LoggedError[] = [];
   for (const line of lines) {
-    const match = CERTAIN_MISTAKE.exec(line);
+    const match = CERTAIN_BUG.exec(line);
     if (match === null || MESSAGE_LOG.test(line) || known.has(withoutNumbers(match[0]))) continue;
     // The ellipsis stands for the logger's prefix, which may be long.
     errors.push({

@@ -2,7 +2,7 @@
  * Orders findings so that the likely root cause comes first.
  *
  * Most real bugs are not consistency mistakes, and an anomaly is only a late symptom. So every workload is
- * first checked for the same basic problems (`QUESTIONS`), and the first one found leads the report:
+ * first checked for the same basic problems (`BASIC_PROBLEMS`), and the first one found leads the report:
  *
  *     n0 crashed at 2 s.              leads
  *     No read ever succeeded.         is dropped, because it says nothing new
@@ -15,19 +15,19 @@
 import { hasFaults, type Run } from "@gossip-glomers/trace";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
-import { getTraits, isStormFinding, QUESTIONS } from "../finding/traits.ts";
+import { BASIC_PROBLEMS, getTraits, isStormFinding } from "../finding/traits.ts";
 import { listKillsByTest, reportsExpectedFailures } from "../stats/expected-failures.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
 import { isRefusedReply, showsException } from "./uncaught-error.ts";
 
-/** These rank after the `QUESTIONS` and before the anomalies, from most to least informative. */
+/** These rank after the `BASIC_PROBLEMS` and before the anomalies, from most to least informative. */
 const FAILURE_KINDS: readonly FindingKind[] = [
   "unexpected-exception",
   "never-ok",
   "unavailable",
   "rejected-type",
 ];
-const ANOMALY_RANK = QUESTIONS.length + FAILURE_KINDS.length;
+const ANOMALY_RANK = BASIC_PROBLEMS.length + FAILURE_KINDS.length;
 
 export function triage(
   run: Run,
@@ -36,12 +36,12 @@ export function triage(
 ): readonly Finding[] {
   const exceptions = findings.filter(showsException);
   const others = findings.filter((finding) => !exceptions.includes(finding));
-  const ordered = others.filter((finding) => !isRedundant(finding, others)).sort(compareByQuestion);
+  const ordered = others.filter((finding) => !isRedundant(finding, others)).sort(compareByRank);
   const causes = dropSymptoms(ordered);
   const anomalies = causes.filter(
     (finding) => finding.severity === "error" && rank(finding) === ANOMALY_RANK,
   );
-  const shouldComeLast = (finding: Finding) => isLessTellingThan(run, finding, anomalies);
+  const shouldComeLast = (finding: Finding) => belongsAfterAnomalies(run, finding, anomalies);
 
   // Errors are the reason for the verdict, so they come first.
   const merged = mergeAcrossNodes(causes);
@@ -174,13 +174,13 @@ function leadWithStorm(findings: readonly Finding[]): readonly Finding[] {
 /** A finding with a lower rank comes first. */
 function rank(finding: Finding): number {
   const { question } = getTraits(finding);
-  if (question !== null) return QUESTIONS.indexOf(question);
+  if (question !== null) return BASIC_PROBLEMS.indexOf(question);
   const index = FAILURE_KINDS.indexOf(finding.kind);
-  return index < 0 ? ANOMALY_RANK : QUESTIONS.length + index;
+  return index < 0 ? ANOMALY_RANK : BASIC_PROBLEMS.length + index;
 }
 
 /** Sorts by rank, then by time. Anomalies keep their checkers' order. */
-function compareByQuestion(a: Finding, b: Finding): number {
+function compareByRank(a: Finding, b: Finding): number {
   if (rank(a) !== rank(b)) return rank(a) - rank(b);
   return rank(a) === ANOMALY_RANK ? 0 : (a.at ?? 0) - (b.at ?? 0);
 }
@@ -231,7 +231,7 @@ function mayCause(cause: Finding, effect: Finding): boolean {
   const { absence, mayBeDueToLoad } = getTraits(effect);
   if (question === null) return absence === "success" && sharesEvidence(cause, effect);
   // The effect says that nothing could be checked, so it cites no evidence to compare with the cause. Assume
-  // that any problem in `QUESTIONS` can cause this.
+  // that any problem in `BASIC_PROBLEMS` can cause this.
   if (absence === "read") return true;
   const isLateOrMissing = absence !== null || mayBeDueToLoad;
   // A node that has begun to hang fails later requests too.
@@ -264,7 +264,7 @@ function sharesEvidence(cause: Finding, { operations, messages }: Finding): bool
 }
 
 /** Whether a finding should come after the anomalies, despite ranking before them. */
-function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Finding[]): boolean {
+function belongsAfterAnomalies(run: Run, finding: Finding, anomalies: readonly Finding[]): boolean {
   // Put a data race last, because it may be unrelated to the anomalies and must not hide them. Reports still
   // mention the race.
   if (getTraits(finding).question === "data-race") return anomalies.length > 0;

@@ -6,7 +6,7 @@ import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** Returns a headline if no request of this type was ever answered, and otherwise null. */
-export function findTypePattern(run: Run, { node, request }: ClientRequest): HeadlinePhrase | null {
+export function describeUnansweredType(run: Run, { node, request }: ClientRequest): HeadlinePhrase | null {
   const type = typeOf(request);
   if (!isUnansweredType(run, type)) return null;
   const answered = findWorkingType(run, type);

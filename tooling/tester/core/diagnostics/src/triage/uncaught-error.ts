@@ -52,7 +52,7 @@ interface UncaughtError extends LogEntry {
  * the start, because they are certainly bugs. Timeouts that occurred during a fault are moved to the end.
  */
 export function explainUncaughtErrors(run: Run): readonly Finding[] {
-  const groups = groupMistakes(run);
+  const groups = groupUncaughtErrors(run);
   const timeouts = groups.filter(([first]) => first !== undefined && isTimeoutUnderFault(run, first));
   const assertions = groups.filter(([first]) => first !== undefined && isAssertion(first));
   const others = groups.filter((group) => !assertions.includes(group) && !timeouts.includes(group));
@@ -64,11 +64,11 @@ export function explainUncaughtErrors(run: Run): readonly Finding[] {
 
 /** Explains the first exception that the library reported as structured data. */
 export function explainFirstException(run: Run): FindingCase | undefined {
-  const group = groupMistakes(run).find(([first]) => first?.thrown !== undefined);
+  const group = groupUncaughtErrors(run).find(([first]) => first?.thrown !== undefined);
   return group && explainGroup(run, group);
 }
 
-function groupMistakes(run: Run): readonly (readonly UncaughtError[])[] {
+function groupUncaughtErrors(run: Run): readonly (readonly UncaughtError[])[] {
   const errors = [...listEntriesByNode(run).values()].flat().flatMap(readUncaughtError);
   errors.sort((a, b) => a.position - b.position);
   // One line may throw both an assertion error and another error.
@@ -138,7 +138,7 @@ function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException
   const request = findRequest(run, thrown);
   const reply = request && Journal.of(run).replyTo(request);
   const { at } = uncaught;
-  const step = throwStep(uncaught);
+  const step = createThrowStep(uncaught);
   const exchange = [request, reply].filter((message) => message !== undefined);
   const markedThrow = { events: [{ ...step, isRootCause: true }], messages: exchange };
   if (step.visit !== undefined) return { steps: listWitnessSteps(run, markedThrow) };
@@ -161,7 +161,7 @@ function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException
 }
 
 /** Builds the step for an exception, with the line that threw if the stack contains user code. */
-export function throwStep({ node, at, position, thrown }: LogEntry): EventStep {
+export function createThrowStep({ node, at, position, thrown }: LogEntry): EventStep {
   const step: EventStep = { role: "silence", phrase: phrase("step-throws", { node }), at, position, node };
   const [frame] = thrown?.frames ?? [];
   if (frame === undefined) return step;

@@ -5,7 +5,7 @@ import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
 import { isReplierUnproven } from "../evidence/handling.ts";
-import { findReplyingNode, operationMessageIds } from "../evidence/operations.ts";
+import { findReplyingNode, listOperationMessageIds } from "../evidence/operations.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
@@ -65,7 +65,7 @@ function isLargeFloat(id: Datum): boolean {
 /** Prefers each node's first reply, because one node may repeat an id many times before another returns it. */
 function selectWitnesses(run: Run, operations: readonly Operation[]): readonly Operation[] {
   const byNode = Map.groupBy(operations, (operation) => findReplyingNode(run, operation));
-  const firstOfEachNode = [...byNode.values()].flatMap((ofNode) => ofNode.slice(0, 1));
+  const firstOfEachNode = [...byNode.values()].flatMap((replies) => replies.slice(0, 1));
   const candidates = new Set([...firstOfEachNode, ...operations.slice(0, MAX_SHOWN_OPERATIONS)]);
   return [...candidates].slice(0, MAX_SHOWN_OPERATIONS).sort((a, b) => a.index - b.index);
 }
@@ -94,7 +94,7 @@ function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRou
     // Name a node only if it alone issued the id. If several did, none is more to blame than the others.
     node: nodes.length === 1 ? (nodes[0] ?? null) : null,
     operations: shown.map(({ index }) => index),
-    messages: shown.flatMap(({ index }) => operationMessageIds(run, index)),
+    messages: shown.flatMap(({ index }) => listOperationMessageIds(run, index)),
   });
 }
 

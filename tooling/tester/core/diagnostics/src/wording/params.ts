@@ -29,7 +29,7 @@ export interface Renderer {
 }
 
 /** Adapts a phrase about an operation to a history without messages. */
-export interface HistoryTerms {
+export interface HistoryParams {
   /** Set if the phrase's `node` is a client process, which receives replies instead of sending them. */
   readonly isClient?: true;
   /** The operation's `:node`. */

@@ -17,12 +17,12 @@ export function formatViolation({ path, message }: Violation): string {
 
 /** Rewords the violation in an error's text. Returns any other text unchanged. */
 export function rewordViolation(text: string): string {
-  return text.replace(VIOLATION_TEXT, (original, subject: string, message: string) => {
-    if (!subject.startsWith("/")) return `${subject} ${formatProblem(message)}`;
-    // Check that the message really comes from the validator. Otherwise `subject` could be a file path that
+  return text.replace(VIOLATION_TEXT, (original, location: string, message: string) => {
+    if (!location.startsWith("/")) return `${location} ${formatProblem(message)}`;
+    // Check that the message really comes from the validator. Otherwise `location` could be a file path that
     // only looks like a JSON Pointer.
     const isFromValidator = formatProblem(message) !== message || /^must be (an? |"|null)/.test(message);
-    return isFromValidator ? formatViolation({ path: subject, message }) : original;
+    return isFromValidator ? formatViolation({ path: location, message }) : original;
   });
 }
 

@@ -25,14 +25,14 @@ export const LOST_WRITE_PROOFS: Proofs = {
       (String(body.key ?? null) === String(key) &&
         [body.value, body.to, body.message, body.msg, body.element].includes(value));
     const writes = raw.messages.filter((message) => isClient(message.src) && isWrite(message));
-    const isForeign = ({ sendPosition }: RawMessage): boolean => {
+    const isFromOtherNode = ({ sendPosition }: RawMessage): boolean => {
       const earlier = writes.filter((write) => write.sendPosition < sendPosition);
       return earlier.length > 0 && earlier.every(({ dest }) => dest !== reader);
     };
     return (
       raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)) &&
       raw.messages.some(
-        (reply) => reply.src === reader && containsNumber(reply.body, value) && isForeign(reply),
+        (reply) => reply.src === reader && containsNumber(reply.body, value) && isFromOtherNode(reply),
       )
     );
   },

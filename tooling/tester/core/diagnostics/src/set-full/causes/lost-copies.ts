@@ -5,7 +5,7 @@
 import { listCrashes, type Nanoseconds, senderOf } from "@gossip-glomers/trace";
 import { explainRestart } from "../../causes/restart.ts";
 import { joinCauses } from "../../finding/cause.ts";
-import { faultSteps } from "../../steps/fault-steps.ts";
+import { listFaultSteps } from "../../steps/fault-steps.ts";
 import { phrase } from "../../wording/phrase.ts";
 import { findLastReadWith, listHolders, type MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
@@ -38,7 +38,7 @@ export function addKills(
   if (kills.length === 0) return blamed;
   const nodes = kills.map((kill) => kill.node);
   const lastAt = Math.max(...kills.map(({ from }) => from));
-  const killSteps = faultSteps(run, 0, readAt, kills).filter(({ role }) => role === "killed");
+  const killSteps = listFaultSteps(run, 0, readAt, kills).filter(({ role }) => role === "killed");
   return {
     ...blamed,
     facts: [...blamed.facts, phrase("holders-killed", { nodes, lastAt })],
@@ -48,11 +48,11 @@ export function addKills(
 
 /** Returns the last time before `until` at which a node received, sent or returned the value. */
 function findLastContact(missing: MissingValue, node: string, until: Nanoseconds): Nanoseconds {
-  const { flow, spread, request, arrivals } = missing;
+  const { flow, dissemination, request, arrivals } = missing;
   const { deliveries } = flow.run;
   const first = arrivals.get(node) ?? request;
   const times = [first && deliveries.get(first.id), findLastReadWith(missing, node)?.completion.time];
-  for (const message of spread.isCertain ? spread.messages : []) {
+  for (const message of dissemination.isCertain ? dissemination.messages : []) {
     const { id, dest, at } = message;
     if (senderOf(message) === node) times.push(at);
     if (dest === node) times.push(deliveries.get(id));

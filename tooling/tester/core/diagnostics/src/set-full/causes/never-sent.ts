@@ -15,7 +15,7 @@ import {
   senderOf,
   typeOf,
 } from "@gossip-glomers/trace";
-import { explainIsolatedNodes, explainOutsideChannel } from "../../causes/isolated-nodes.ts";
+import { explainHiddenChannel, explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
 import { describeFrame } from "../../crashes/crash.ts";
 import type { ValueFlow } from "../../evidence/value-flow.ts";
 import { type Cause, joinCauses } from "../../finding/cause.ts";
@@ -34,8 +34,8 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   const [loss] = neverSent;
   if (loss === undefined || neverSent.length < lackingNodes.length) return undefined;
 
-  const outsideChannel = explainOutsideChannel(flow.run);
-  if (outsideChannel !== undefined) return { ...outsideChannel, node: origin };
+  const hiddenChannel = explainHiddenChannel(flow.run);
+  if (hiddenChannel !== undefined) return { ...hiddenChannel, node: origin };
 
   const omission = findOmission(missing);
   const shownLoss = neverSent.find(({ reader }) => reader === omission?.dest) ?? loss;

@@ -6,14 +6,14 @@
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
 import { pluralize } from "../english.ts";
 import { firstWords } from "../excerpts.ts";
-import type { HistoryTerms } from "../params.ts";
+import type { HistoryParams } from "../params.ts";
 
-interface CallOutcome extends Pick<HistoryTerms, "server"> {
+interface CallOutcome extends Pick<HistoryParams, "server"> {
   readonly call: string;
   readonly outcome: DescribedOutcome;
 }
 
-export function formatServer({ server }: HistoryTerms): string {
+export function formatServer({ server }: HistoryParams): string {
   return server === undefined ? "" : ` on ${server}`;
 }
 
@@ -50,7 +50,7 @@ export const MODEL_WORDING = {
     `${p.call}${formatServer(p)} ${printOutcome(p.outcome)}, but the model allows only ${printAlternatives(p.allowed)}.`,
   "model-forbids": (p: CallOutcome): string =>
     `${p.call}${formatServer(p)} ${printOutcome(p.outcome)}, which the model does not allow at that point.`,
-  "model-state-after": (p: HistoryTerms & { call: string; state: string }): string =>
+  "model-state-after": (p: HistoryParams & { call: string; state: string }): string =>
     `After ${p.call}${formatServer(p)}, the state is ${p.state}.`,
   "model-state-seen-earlier": (
     p: CallOutcome & Record<"client" | "laterClient" | "laterCall", string>,

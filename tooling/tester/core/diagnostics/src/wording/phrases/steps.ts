@@ -10,7 +10,7 @@ import {
 } from "@gossip-glomers/trace";
 import { type BodyExcerpt, formatBodyExcerpt } from "../body-excerpt.ts";
 import { compareNodeNames, joinWithAnd, pluralize } from "../english.ts";
-import type { BodyValue, HistoryTerms, HistoryValue, NestedPhrase, Operand, Renderer } from "../params.ts";
+import type { BodyValue, HistoryParams, HistoryValue, NestedPhrase, Operand, Renderer } from "../params.ts";
 import { formatDuration, formatTime } from "../time.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
 import { rewordViolation } from "../violations.ts";
@@ -74,7 +74,7 @@ interface ClientRequest {
 }
 
 /** The node that replies. If a history does not name it, the client that receives the reply. */
-export interface Replier extends Pick<HistoryTerms, "isClient"> {
+export interface Replier extends Pick<HistoryParams, "isClient"> {
   readonly node: string;
 }
 

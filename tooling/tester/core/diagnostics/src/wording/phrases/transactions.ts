@@ -1,6 +1,6 @@
 /** The wording of findings about transactions. */
 import { endSentence, formatTimes, nameOrIt } from "../english.ts";
-import type { HistoryTerms, HistoryValue, NestedPhrase, Renderer } from "../params.ts";
+import type { HistoryParams, HistoryValue, NestedPhrase, Renderer } from "../params.ts";
 import { nameAnomaly, PHENOMENA, type Phenomenon } from "../phenomena.ts";
 import { formatReadResult, type ReadResult } from "../read-result.ts";
 import { formatOperand } from "../values.ts";
@@ -70,7 +70,7 @@ export interface QuotedMicroOp {
 }
 
 /** The node that ran a transaction, or its client if the history names no nodes. */
-interface Party extends HistoryTerms {
+interface Party extends HistoryParams {
   readonly node: string;
 }
 

@@ -41,7 +41,7 @@ interface ErrorCount {
   readonly frame: SourceLocation | null;
 }
 
-interface ReplySubject {
+interface ReplyParams {
   readonly node: string;
   /** The type of the request. */
   readonly type: string;
@@ -49,13 +49,13 @@ interface ReplySubject {
   readonly isUnsent?: true;
 }
 
-interface InvalidField extends ReplySubject {
+interface InvalidField extends ReplyParams {
   readonly name: string;
   /** The library's description of what the handler returned, such as a promise. */
   readonly cause?: string;
 }
 
-function nameReply({ node, type, isUnsent }: ReplySubject): string {
+function nameReply({ node, type, isUnsent }: ReplyParams): string {
   return isUnsent ? `The ${type} handler's reply` : `${node}'s reply to ${withArticle(type)} request`;
 }
 
@@ -183,7 +183,7 @@ export const TRIAGE_WORDING = {
     return `The error comes from ${nameMessage(p.type)} that ${sender} sent to ${p.callee}, and nothing caught it.`;
   },
   "sent-without-type": (p: { node: string }): string => `${p.node} sent it a body without a "type" field.`,
-  "reply-has-wrong-type": (p: ReplySubject & { found: BodyValue }): string => {
+  "reply-has-wrong-type": (p: ReplyParams & { found: BodyValue }): string => {
     if (p.found.json === "null")
       return `${nameReply(p)} is missing the field "type", which must be "${p.type}_ok".`;
     return `${nameReply(p)} has the wrong type: expected "${p.type}_ok", got ${formatBodyValue(p.found)}.`;
@@ -192,7 +192,7 @@ export const TRIAGE_WORDING = {
     if (p.cause !== undefined) return describeCause(p.type, p.cause);
     return `${nameReply(p)} is missing the field "${p.name}".`;
   },
-  "reply-has-extra-field": (p: ReplySubject & { name: string }): string =>
+  "reply-has-extra-field": (p: ReplyParams & { name: string }): string =>
     `${nameReply(p)} has an unexpected field, "${p.name}".`,
   "reply-has-wrong-value": (p: InvalidField & { found: BodyValue }): string => {
     if (p.cause !== undefined) return describeCause(p.type, p.cause);

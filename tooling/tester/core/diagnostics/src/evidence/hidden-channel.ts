@@ -3,10 +3,10 @@
  * The absence of a message then says nothing about what a node knew.
  */
 import { perRun, type Run } from "@gossip-glomers/trace";
-import { valuesReadBy } from "./operation-values.ts";
+import { listReadValues } from "./operation-values.ts";
 import { type WrittenValue, WrittenValues } from "./written-values.ts";
 
-export interface ForeignRead {
+export interface RemoteValueRead {
   readonly node: string;
   readonly written: WrittenValue;
 }
@@ -17,24 +17,24 @@ export interface ForeignRead {
  * A faulty node may return such a value by chance. So a 0 does not count, because it is a common default. And
  * nothing counts if any read returned a value that no client had written.
  */
-export function findForeignRead(run: Run): ForeignRead | null {
+export function findRemoteValueRead(run: Run): RemoteValueRead | null {
   return getSearchResult(run).read;
 }
 
 /** Every case of a finding asks, so search only once. */
 const getSearchResult = perRun((run) => ({ read: searchReads(run) }));
 
-function searchReads(run: Run): ForeignRead | null {
+function searchReads(run: Run): RemoteValueRead | null {
   const values = WrittenValues.of(run);
   const receivers = new Map<WrittenValue, Set<string>>();
-  let first: ForeignRead | null = null;
+  let first: RemoteValueRead | null = null;
   for (const { op, node, request = -1 } of run.operationEvents.values()) {
     if (node === undefined) continue;
     if (op.type === "invoke") {
       for (const written of values.inRequest(request)) receivers.getOrInsert(written, new Set()).add(node);
     }
     if (op.type !== "ok") continue;
-    for (const [value, key] of valuesReadBy(op, values.isKeyed)) {
+    for (const [value, key] of listReadValues(op, values.isKeyed)) {
       if (value === null) continue;
       const written = values.find(value, key);
       const nodes = written && receivers.get(written);

@@ -21,11 +21,11 @@ export interface DuplicatedCarrier {
 }
 
 /** The index of the call's completion, or of its invocation if the history ends first. */
-export function endIndex({ invocation, completion }: DescribedCall): number {
+export function getEndIndex({ invocation, completion }: DescribedCall): number {
   return (completion ?? invocation).index;
 }
 
-export function endTime({ invocation, completion }: DescribedCall): Nanoseconds {
+export function getEndTime({ invocation, completion }: DescribedCall): Nanoseconds {
   return (completion ?? invocation).time;
 }
 
@@ -87,7 +87,7 @@ function listDuplicatedCarriers(run: Run, call: DescribedCall, wrong: DescribedC
     const firstAt = run.deliveries.get(message.id);
     const secondAt = run.repeats.get(message.id);
     if (firstAt === undefined || secondAt === undefined) continue;
-    if (secondAt <= endTime(wrong)) duplicated.push({ call, message, secondAt });
+    if (secondAt <= getEndTime(wrong)) duplicated.push({ call, message, secondAt });
   }
   return duplicated;
 }

@@ -2,7 +2,7 @@
 import { type Operation, pairCalls, perRun, type Run } from "@gossip-glomers/trace";
 import { nameHandler } from "../evidence/handling.ts";
 import { findAskedNode } from "../evidence/operations.ts";
-import type { HistoryTerms } from "../wording/params.ts";
+import type { HistoryParams } from "../wording/params.ts";
 
 /** Jepsen's clients may set `:node` on either entry of a call, so this indexes both. */
 const indexServers = perRun(({ history }) => {
@@ -17,12 +17,15 @@ const indexServers = perRun(({ history }) => {
 });
 
 /** Returns the params that name the node that handled `operation`, or else its client. */
-export function describeParty(run: Run, operation: Operation): HistoryTerms & { readonly node: string } {
-  return { node: nameHandler(run, operation), ...findHistoryTerms(run, operation) };
+export function describeNodeOrClient(
+  run: Run,
+  operation: Operation,
+): HistoryParams & { readonly node: string } {
+  return { node: nameHandler(run, operation), ...findHistoryParams(run, operation) };
 }
 
 /** Returns params for a phrase about `operation`. They are empty if the trace names its node. */
-export function findHistoryTerms(run: Run, operation: Operation): HistoryTerms {
+export function findHistoryParams(run: Run, operation: Operation): HistoryParams {
   if (findAskedNode(run, operation) !== undefined) return {};
   const server = indexServers(run).get(operation.index);
   return {
