@@ -83,7 +83,8 @@ export {
 } from "./stored/node-logs.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
-export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage.ts";
+export { listIndependentErrors, listNodeWarnings } from "./triage/short-report.ts";
+export { triage } from "./triage/triage.ts";
 export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";
 export { isRefusedReply, showsException } from "./triage/uncaught-error.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-middle.ts";

@@ -12,7 +12,6 @@
  */
 
 import {
-  bodyField,
   isClient,
   isUnread,
   Journal,
@@ -29,10 +28,7 @@ import {
 import type { CaseDraft } from "../cases/build-case.ts";
 import { REACTION_NS } from "../evidence/handler-exchanges.ts";
 import { findPrecedingInput } from "../evidence/request-trail.ts";
-import { isFrameAt } from "../evidence/same-location.ts";
 import type { Step } from "../finding/story.ts";
-import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
-import { listEntries, listUserExceptions } from "../logs/entries.ts";
 import { identifyError, isProgrammingError, withoutNumbers } from "../logs/logged-errors.ts";
 import {
   findLoggedError,
@@ -42,11 +38,12 @@ import {
 } from "../logs/stack-trace.ts";
 import { readStderr } from "../logs/stderr.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
+import { quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findRefusedCall, findTimedOutCall } from "./failed-call.ts";
 import { type CrashOutput, type FatalMessage, findFatalMessage } from "./fatal-message.ts";
+import { abbreviateLoggedError, describeFailedCall, describeFrame } from "./thrown-error.ts";
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
 
@@ -59,9 +56,7 @@ const MAX_STDOUT_LINES = 3;
 /** How many trailing stderr lines to quote when we cannot parse an error from stderr. */
 const MAX_QUOTED_STDERR_LINES = 5;
 
-// Word limits that keep a headline within two lines. A headline that quotes the last stderr line also names
-// the exit status, so it has less room.
-const MAX_ERROR_WORDS = 11;
+/** Keeps a headline within two lines, although it also names the exit status. */
 const MAX_LAST_LINE_WORDS = 9;
 
 /** How far back to search the logs for a stack trace. */
@@ -80,7 +75,7 @@ interface ExitEvidence {
   readonly unhandled: FatalMessage | null;
 }
 
-function readExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvidence {
+function collectExitEvidence(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvidence {
   const exit: Exit = { ...fault, stderr: fault.stderr.map(removeColours) };
   const error = findLoggedError(readCrashOutput(run, node, exit, at));
   const crashOutput = {
@@ -94,7 +89,7 @@ function readExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvi
 
 function isRejectedType({ message, quotedIn }: FatalMessage): boolean {
   if (quotedIn === null) return false;
-  // Rust's serde reports any enum in these words, so the variant must be the message's type.
+  // Rust's serde prints "unknown variant" for any enum, so check that the variant is the message's type.
   return NO_HANDLER.test(quotedIn) || quotedIn.includes(`unknown variant \`${typeOf(message)}\``);
 }
 
@@ -105,36 +100,24 @@ function isRejectedType({ message, quotedIn }: FatalMessage): boolean {
 export function describeExitCause(run: Run, node: string): readonly Phrase[] {
   const event = run.nodeFaults.find((each) => each.node === node && each.fault.fault === "exited");
   if (event?.fault.fault !== "exited") return [];
-  const { exit, error, unhandled } = readExit(run, node, event.fault, event.at);
-  const place = describeFrame(node, error).facts;
-  if (unhandled === null && place.length === 0) return [];
-  const headline =
-    unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message);
-  return [headline, ...place];
+  const evidence = collectExitEvidence(run, node, event.fault, event.at);
+  const location = describeFrame(node, evidence.error).facts;
+  if (evidence.unhandled === null && location.length === 0) return [];
+  return [chooseHeadline(node, evidence), ...location];
 }
 
 export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds): CaseDraft {
-  const evidence = readExit(run, node, fault, at);
+  const evidence = collectExitEvidence(run, node, fault, at);
   const { exit, error, fatal, unhandled } = evidence;
   const call = findFailedCall(run, node, evidence, at);
   const frame = error?.frame ?? null;
   const { facts, lines } = describeFrame(node, error);
   const messages = call === undefined ? listFatalExchange(run, fatal) : [call, ...listReply(run, call, at)];
-  const circumstances = call === undefined ? describeInput(run, node, evidence) : [describeCall(call, frame)];
-  // Link the exit step to the last execution of the crashing line. Skip the link after a failed RPC, because
-  // another handler may have run that line while the RPC was pending.
-  const visit = frame !== null && call === undefined && { file: frame.file, line: frame.line, node, by: at };
-  const exitStep: Step = {
-    role: "killed",
-    phrase: phrase("step-exits", { node }),
-    at,
-    node,
-    ...(visit && { visit }),
-    ...(call === undefined ? { isRootCause: true } : { isWrong: true }),
-  };
+  const circumstances =
+    call === undefined ? describeInput(run, node, evidence) : [describeFailedCall(call, frame)];
+  const exitStep = createExitStep(node, at, frame, call);
   return {
-    headline:
-      unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),
+    headline: chooseHeadline(node, evidence),
     facts: [...facts, ...circumstances],
     lines: lines.length === 0 && call?.source ? [call.source] : lines,
     advice: adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? [],
@@ -149,6 +132,21 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   };
 }
 
+/** Marks the exit as the root cause, unless `failedCall` is to blame. */
+function createExitStep(
+  node: string,
+  at: Nanoseconds,
+  frame: SourceLocation | null,
+  failedCall: SendEvent | undefined,
+): Step {
+  const step = { role: "killed", phrase: phrase("step-exits", { node }), at, node } as const;
+  // `visit` links the step to the last execution of the crashing line. Omit it after a failed RPC, because
+  // another handler may have run that line while the RPC was pending.
+  if (failedCall !== undefined) return { ...step, isWrong: true };
+  if (frame === null) return { ...step, isRootCause: true };
+  return { ...step, visit: { file: frame.file, line: frame.line, node, by: at }, isRootCause: true };
+}
+
 function findFailedCall(
   run: Run,
   node: string,
@@ -160,12 +158,6 @@ function findFailedCall(
   return findRefusedCall(run, node, error, errorAt);
 }
 
-export function describeCall(call: SendEvent, frame: SourceLocation | null): Phrase {
-  // Omit the line if the previous sentence already named it.
-  const source = isFrameAt(frame, call.source) ? undefined : call.source;
-  return phrase("call-error-uncaught", { type: typeOf(call), callee: call.dest, source: source ?? null });
-}
-
 function listReply(run: Run, call: SendEvent, until: Nanoseconds): readonly SendEvent[] {
   const reply = Journal.of(run).replyTo(call);
   return reply === undefined || reply.at > until ? [] : [reply];
@@ -173,7 +165,7 @@ function listReply(run: Run, call: SendEvent, until: Nanoseconds): readonly Send
 
 function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendEvent[] {
   if (fatal === null) return [];
-  const request = findOwnRequest(run, fatal.message);
+  const request = findAnsweredRequest(run, fatal.message);
   return request === undefined ? [fatal.message] : [request, fatal.message];
 }
 
@@ -181,7 +173,7 @@ function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendE
  * Finds the request that `message` answers. If no `msg_id` matches, uses the last message that the replier
  * received, but only if it came from `message.dest`.
  */
-function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
+function findAnsweredRequest(run: Run, message: SendEvent): SendEvent | undefined {
   if (isClient(message.src)) return undefined;
   const journal = Journal.of(run);
   const input = findPrecedingInput(run, senderOf(message), journal.sendPosition(message));
@@ -236,7 +228,7 @@ function findLastLine({ stderr }: Exit): string | undefined {
 }
 
 function describeExit(node: string, exit: Exit, error: LoggedError | null): HeadlinePhrase {
-  if (error !== null) return phrase("crashed", { node, text: abbreviateError(error) });
+  if (error !== null) return phrase("crashed", { node, text: abbreviateLoggedError(error) });
   if (exit.signal !== null) return phrase("killed-by-signal", { node, signal: exit.signal });
   const status = exit.code ?? 0;
   const lastLine = findLastLine(exit)?.replace(GO_LOG_TIMESTAMP, "");
@@ -249,48 +241,9 @@ function isFromPeerWithoutType(message: SendEvent): boolean {
   return !isClient(message.src) && typeOf(message) === "";
 }
 
-function describeMissingHandler(node: string, message: SendEvent): HeadlinePhrase {
-  return phrase("exited-without-handler", { node, type: typeOf(message) });
-}
-
-export function abbreviateError({ message }: LoggedError): string {
-  return firstWords(message, MAX_ERROR_WORDS);
-}
-
-interface StatedFrame {
-  readonly facts: readonly Phrase[];
-  readonly lines: readonly SourceLocation[];
-}
-
-/** Names the innermost frame in user code, if there is one. */
-export function describeFrame(node: string, error: LoggedError | null): StatedFrame {
-  if (error === null || error.frame === null) return { facts: [], lines: [] };
-  return { facts: [phrase("raised-at", { node, ...error.frame })], lines: [error.frame] };
-}
-
-/** The fields to add to a `FindingCase` when a logged error caused the failure. */
-export interface ThrownError extends StatedFrame {
-  readonly signature: string;
-  readonly traits: OwnTraits | undefined;
-}
-
-export function describeThrownError(node: string, error: LoggedError): ThrownError {
-  // Blame the node only if the error has a stack frame. A logged error without a frame may be just a timeout.
-  const traits = error.frame === null ? undefined : NODE_MISTAKE;
-  return { ...describeFrame(node, error), signature: identifyError(error), traits };
-}
-
-/**
- * Finds the logged exception behind an error reply. Libraries may catch a handler's exception, log it, and
- * reply with its message.
- */
-export function locateErrorReply(run: Run, reply: SendEvent | undefined): ThrownError | undefined {
-  const text = reply && bodyField(reply, "text");
-  if (reply === undefined || typeof text !== "string" || text === "") return undefined;
-  const [firstLine] = text.split("\n");
-  const errors = listUserExceptions(listEntries(run, senderOf(reply)));
-  const error = errors.find(({ message }) => message.endsWith(`: ${firstLine}`));
-  return error?.frame ? describeThrownError(senderOf(reply), error) : undefined;
+function chooseHeadline(node: string, { exit, error, unhandled }: ExitEvidence): HeadlinePhrase {
+  if (unhandled === null) return describeExit(node, exit, error);
+  return phrase("exited-without-handler", { node, type: typeOf(unhandled.message) });
 }
 
 /**
@@ -337,8 +290,8 @@ function adviseOnChunks(run: Run, node: string, exit: Exit, exitAt: Nanoseconds)
     .deliveriesTo(node)
     .map(({ position }) => journal.timeAt(position))
     .filter((at) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
-  const haveComeTogether = arrivals.slice(1).some((at, index) => at - (arrivals[index] ?? 0) <= REACTION_NS);
-  return haveComeTogether ? phrase("advice-read-lines") : null;
+  const arrivedTogether = arrivals.slice(1).some((at, index) => at - (arrivals[index] ?? 0) <= REACTION_NS);
+  return arrivedTogether ? phrase("advice-read-lines") : null;
 }
 
 /**

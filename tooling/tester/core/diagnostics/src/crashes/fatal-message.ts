@@ -74,18 +74,20 @@ export function findFatalMessage(run: Run, node: string, crashOutput: CrashOutpu
     .map(({ message }) => message);
   const blame = (message: SendEvent, quotedIn: string | null): FatalMessage => ({
     message,
-    awaitsReply: isClient(message.src) && isUnanswered(run, message),
+    awaitsReply: isUnansweredClientRequest(run, message),
     quotedIn,
   });
 
+  // Clue 1: the output quotes the message.
   for (const line of crashOutput.lines) {
     const quoted = findQuotedMessage(received, line);
     if (quoted !== undefined) return blame(quoted, line);
   }
 
+  // Clue 2: the output quotes the message's type.
   const [error = ""] = crashOutput.lines;
-  const lastAnswered = received.findLastIndex((message) => journal.mayBeAnswered(message));
-  const unhandled = received.slice(lastAnswered + 1);
+  const lastAnsweredIndex = received.findLastIndex((message) => journal.mayBeAnswered(message));
+  const unhandled = received.slice(lastAnsweredIndex + 1);
   // If the exit time is unknown, take the first match instead of the last. Later messages may have arrived
   // after the crash.
   const quotedMessage = findByQuotedType(run.hasUntimedExits ? unhandled : unhandled.toReversed(), error);
@@ -95,18 +97,28 @@ export function findFatalMessage(run: Run, node: string, crashOutput: CrashOutpu
     return rejected !== undefined && unhandled.includes(rejected) ? blame(rejected, null) : null;
   }
 
+  // Clue 3: the stack frame names the handler of exactly one message.
   const frameWords = splitIdentifiers(crashOutput.frame);
-  const batch = crashOutput.isInTimer ? [] : listLastBatch(journal, unhandled);
   const isNamed = (message: SendEvent) => isNamedIn(frameWords, message);
-  const isTrigger = (message: SendEvent) =>
-    blame(message, null).awaitsReply || run.deliveries.get(message.id) === crashOutput.at;
-  const suspectLists = [
-    batch.filter(isNamed),
-    received.filter((message) => isNamed(message) && isUnanswered(run, message)),
-    batch.some(isTrigger) ? batch : [],
-  ];
-  const [message] = suspectLists.find(({ length }) => length === 1) ?? [];
-  return message === undefined ? null : blame(message, null);
+  const batch = crashOutput.isInTimer ? [] : listLastBatch(journal, unhandled);
+  const named =
+    pickIfSingle(batch.filter(isNamed)) ??
+    pickIfSingle(received.filter((message) => isNamed(message) && isUnanswered(run, message)));
+  if (named !== undefined) return blame(named, null);
+
+  // Clue 4: the node received only one message since its last output.
+  const onlyInput = pickIfSingle(batch);
+  if (onlyInput === undefined) return null;
+  const arrivedAtError = run.deliveries.get(onlyInput.id) === crashOutput.at;
+  return arrivedAtError || isUnansweredClientRequest(run, onlyInput) ? blame(onlyInput, null) : null;
+}
+
+function isUnansweredClientRequest(run: Run, message: SendEvent): boolean {
+  return isClient(message.src) && isUnanswered(run, message);
+}
+
+function pickIfSingle(messages: readonly SendEvent[]): SendEvent | undefined {
+  return messages.length === 1 ? messages[0] : undefined;
 }
 
 /** Returns the last burst of received messages. The node sent nothing between their arrivals. */
@@ -151,8 +163,9 @@ function findByRejectedType(received: readonly SendEvent[], line: string): SendE
 }
 
 /**
- * `main.(*server).handlePoll(…)` → ` main server handle poll `. The outer spaces let `includes` match whole
- * words. Paths are left out, because a folder is often named after a type of message, such as `broadcast`.
+ * Splits a frame into lowercase words: `main.(*server).handlePoll(…)` becomes ` main server handle poll `.
+ * The outer spaces let `includes` match whole words. Paths are removed, because a folder is often named after
+ * a message type, such as `broadcast`.
  */
 function splitIdentifiers(frame: string): string {
   const withoutPaths = frame.replace(/\S*[\\/]\w+/g, "");

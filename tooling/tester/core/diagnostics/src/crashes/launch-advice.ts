@@ -34,15 +34,21 @@ const MISSING_FILE =
 /** Matches a word that looks like a path or a file name. */
 const FILE_NAME = /[\w.~/-]*(?:\/|\.[a-z])[\w./-]*/gi;
 
-/** Matches an absolute path. One in a temporary directory may be a relative path that a runtime has resolved. */
+/**
+ * Matches an absolute path outside the temporary directories. Nodes run in a temporary directory, so a path
+ * in there may be a relative path that the runtime has resolved.
+ */
 const ABSOLUTE_PATH = /^\/(?!(?:private\/)?(?:tmp|var\/tmp|var\/folders)\/)/;
 
-/** The missing file is the last one on its line, which may begin with the program's own path. */
+/**
+ * Whether the line reports a missing file that may have a relative path. Checks only the last path, because
+ * the line may begin with the program's own path.
+ */
 function mayLackRelativeFile(line: string): boolean {
   return MISSING_FILE.test(line) && !ABSOLUTE_PATH.test(line.match(FILE_NAME)?.at(-1) ?? "");
 }
 
-/** Advises on an exit of unknown cause, but only if its status or its output calls for that. */
+/** Returns advice on an exit with an unknown cause, if the exit status or stderr suggests any. */
 export function adviseOnExit(code: number | null, stderr: readonly string[]): readonly Phrase[] {
   const advice: Phrase[] = code === 0 ? [phrase("advice-run-until-killed")] : [];
   if (stderr.some((line) => UNBUILT_TYPESCRIPT.test(line))) advice.push(phrase("advice-build-typescript"));

@@ -1,4 +1,11 @@
-/** Explains final-phase requests that never got an acceptable reply, and final reads that differ. */
+/**
+ * Explains the failures of the *final phase*, in which the tester heals all faults and checks that every node
+ * has recovered.
+ *
+ * The tester retries each request in this phase until the reply is acceptable. If no reply ever is, the
+ * checker reports an `OpenQuestion`. Either the request never succeeded, or the replies omitted an
+ * acknowledged write or commit (`omission`). The checker also reports final reads that differ between nodes.
+ */
 
 import {
   type CompletedCall,
@@ -21,7 +28,7 @@ import { focusStep } from "../steps/focus.ts";
 import type { Focus } from "../steps/focus-kinds.ts";
 import { messageStep, replyStep, requestStep, type StepMarks } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { joinPhrases, phrase } from "../wording/phrase.ts";
+import { joinPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
 
 const ERROR_KINDS = ["no-final-answer", "lost-commit", "lost-write", "unread-write"] as const;
@@ -54,78 +61,130 @@ export function explainFinalPhase(run: Run, analysis: FinalPhaseAnalysis): reado
   ];
 }
 
+type Omission<Kind> = Extract<OpenQuestion["omission"], { readonly kind: Kind }>;
+
 function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
-  const { node, first, last, attemptCount, omission } = question;
+  const { omission } = question;
+  if (omission === undefined) return explainUnsuccessfulRequest(run, question);
+  if (omission.kind === "lost-write") return explainLostWrite(run, question, omission);
+  if (omission.kind === "unread-write") return explainUnreadWrite(run, question, omission);
+  return explainLostCommit(run, question, omission);
+}
+
+interface RetryExplanation {
+  readonly headline: HeadlinePhrase;
+  readonly facts?: readonly Phrase[];
+  /** The steps to show before the last attempt. */
+  readonly earlierSteps: readonly Step[];
+  /** The part of the last reply to show. */
+  readonly focus?: Focus;
+}
+
+/** Builds a case that ends with the request's last attempt, and says how often the tester retried. */
+function buildRetryCase(run: Run, question: OpenQuestion, explanation: RetryExplanation): FindingCase {
+  const { node, first, last, attemptCount } = question;
+  const { headline, facts = [], earlierSteps, focus } = explanation;
   const duration = last.completion.time - first.invocation.time;
-  const repeated = phrase("final-question-repeated", { attemptCount, duration });
-  const describe = (headline: HeadlinePhrase, earlier: readonly Step[], focus?: Focus): FindingCase => {
-    const steps = [...earlier, ...listCallSteps(run, last, focus, { isWrong: true })];
-    return {
-      headline,
-      because: [repeated],
-      steps,
-      at: last.completion.time,
-      node,
-      operations: [last.completion.index, ...earlier.flatMap(({ operation }) => operation ?? [])],
-    };
+  return {
+    headline,
+    because: [...facts, phrase("final-question-repeated", { attemptCount, duration })],
+    steps: [...earlierSteps, ...listCallSteps(run, last, focus, { isWrong: true })],
+    at: last.completion.time,
+    node,
+    operations: [last.completion.index, ...earlierSteps.flatMap(({ operation }) => operation ?? [])],
   };
-  if (omission === undefined) {
-    const headline = phrase("final-request-unanswered", { node, type: nameRequest(run, last.invocation) });
-    return describe(headline, first === last ? [] : listCallSteps(run, first));
+}
+
+function explainUnsuccessfulRequest(run: Run, question: OpenQuestion): FindingCase {
+  const { node, first, last } = question;
+  return buildRetryCase(run, question, {
+    headline: phrase("final-request-unanswered", { node, type: nameRequest(run, last.invocation) }),
+    earlierSteps: first === last ? [] : listCallSteps(run, first),
+  });
+}
+
+/** Explains a node that kept returning an older value after a newer write was acknowledged. */
+function explainLostWrite(run: Run, question: OpenQuestion, omission: Omission<"lost-write">): FindingCase {
+  const { write, earlier } = omission;
+  const params = {
+    node: question.node,
+    key: formatValue(omission.key),
+    writer: nameNode(run, write.completion),
+    value: formatValue(omission.value),
+    olderValue: formatValue(omission.olderValue),
+  };
+  const focus = focusOnKey(omission.key);
+  return buildRetryCase(run, question, {
+    headline: phrase("final-write-lost", params),
+    facts: [phrase("final-write-came-later", params)],
+    earlierSteps: [earlier, write].flatMap((call) => listCallSteps(run, call, focus)),
+    focus,
+  });
+}
+
+/** Explains an acknowledged write that never became visible on the node. */
+function explainUnreadWrite(
+  run: Run,
+  question: OpenQuestion,
+  omission: Omission<"unread-write">,
+): FindingCase {
+  const { node } = question;
+  const { key, write, overwritten } = omission;
+  const id = write.invocation.final === true ? "final-write-unread" : "final-key-empty";
+  const facts: Phrase[] = [];
+  const earlierSteps: Step[] = [];
+  if (overwritten !== undefined) {
+    facts.push(phrase("final-overwrite-unread", { node, writer: nameNode(run, overwritten.completion) }));
+    earlierSteps.push(...listCallSteps(run, overwritten));
   }
-  const key = formatValue(omission.key);
-  if (omission.kind === "lost-write") {
-    const { write, earlier } = omission;
-    const params = {
-      node,
-      key,
-      writer: nameNode(run, write.completion),
-      value: formatValue(omission.value),
-      olderValue: formatValue(omission.olderValue),
-    };
-    const focus = focusOnKey(omission.key);
-    const steps = [earlier, write].flatMap((call) => listCallSteps(run, call, focus));
-    const lost = describe(phrase("final-write-lost", params), steps, focus);
-    return { ...lost, because: [phrase("final-write-came-later", params), repeated] };
-  }
-  if (omission.kind === "unread-write") {
-    const { write, overwritten } = omission;
-    const id = write.invocation.final === true ? "final-write-unread" : "final-key-empty";
-    const headline = phrase(id, { node, key, writer: nameNode(run, write.completion) });
-    const writes = overwritten === undefined ? [write] : [overwritten, write];
-    const writeSteps = writes.flatMap((call) => listCallSteps(run, call));
-    const unread = describe(headline, writeSteps, focusOnKey(omission.key));
-    if (overwritten === undefined) return unread;
-    const stale = phrase("final-overwrite-unread", { node, writer: nameNode(run, overwritten.completion) });
-    return { ...unread, because: [stale, repeated] };
-  }
+  earlierSteps.push(...listCallSteps(run, write));
+  return buildRetryCase(run, question, {
+    headline: phrase(id, { node, key: formatValue(key), writer: nameNode(run, write.completion) }),
+    facts,
+    earlierSteps,
+    focus: focusOnKey(key),
+  });
+}
+
+/** Explains a node that acknowledged a commit, but then listed no offset or an older one. */
+function explainLostCommit(run: Run, question: OpenQuestion, omission: Omission<"lost-commit">): FindingCase {
+  const { node, first, last } = question;
   const logKey = String(omission.key);
   const commit = listAcknowledged(run, "commit_offsets", logKey).findLast(
     (exchange) => exchange.node === node && exchange.reply.at <= first.invocation.time,
   );
-  // Show the commit's body. A commit is not a separate operation, so its default step would omit the offsets.
-  const commitSteps = commit
-    ? [focusStep(run, messageStep(run, commit.request), { on: "body" }), messageStep(run, commit.reply)]
-    : [];
-  const unlisted = describe(
-    phrase(omission.isOutdated === true ? "final-commit-outdated" : "final-commit-unlisted", { node, key }),
-    commitSteps,
-    {
-      on: "listed-offset",
-      key: logKey,
-    },
-  );
-  const committer = commit?.request.src;
-  const asker = exchangeOf(run, last.invocation.index).request?.src;
-  if (committer === undefined || asker === undefined || committer === asker) return unlisted;
-  return { ...unlisted, because: [phrase("final-commit-of-other-client", { committer, asker }), repeated] };
+  const facts: Phrase[] = [];
+  const earlierSteps: Step[] = [];
+  if (commit !== undefined) {
+    // Show the commit's body. A commit is not a separate operation, so its default step would omit the
+    // offsets.
+    earlierSteps.push(focusStep(run, messageStep(run, commit.request), { on: "body" }));
+    earlierSteps.push(messageStep(run, commit.reply));
+    const committer = commit.request.src;
+    const asker = exchangeOf(run, last.invocation.index).request?.src;
+    if (asker !== undefined && asker !== committer) {
+      facts.push(phrase("final-commit-of-other-client", { committer, asker }));
+    }
+  }
+  const id = omission.isOutdated === true ? "final-commit-outdated" : "final-commit-unlisted";
+  return buildRetryCase(run, question, {
+    headline: phrase(id, { node, key: formatValue(omission.key) }),
+    facts,
+    earlierSteps,
+    focus: { on: "listed-offset", key: logKey },
+  });
 }
 
+/** Like `explainQuestion`, for a request that every node refused. */
 function explainRefusal(run: Run, question: OpenQuestion): FindingCase {
   const explained = explainQuestion(run, question);
   return { ...explained, because: [...(explained.because ?? []), phrase("final-request-refused-by-all")] };
 }
 
+/**
+ * Returns the operation's name. A request that the tester repeated has a generic name, so its message type is
+ * used instead.
+ */
 function nameRequest(run: Run, invocation: Operation): string {
   const { request } = exchangeOf(run, invocation.index);
   return isAskedAgain(invocation) && request !== undefined ? typeOf(request) : invocation.f;

@@ -157,6 +157,7 @@ function listAnsweredRequests(run: Run, clientRequest: SendEvent, clientReply: S
   return attempts;
 }
 
+/** Whether the request forwards the update to a peer, or stores it in a service. */
 function passesUpdateOn(run: Run, request: SendEvent, update: RegisterCall): boolean {
   if (isKvService(request.dest)) return storesUpdate(request, update);
   return carriesUpdate(run, request, update);

@@ -103,14 +103,14 @@ function explainViolations({ keyedRun, registers, maelstromRegisters }: Lineariz
     if (conflict !== lead) cases.push(() => labelConflict(conflict.register, conflict.explain().buildCase()));
   }
   const findings = buildFindings(run, "not-linearizable", "error", cases);
-  const linearization = drawLongestOrder(run, lead, lead.explain());
+  const linearization = buildLongestLinearization(run, lead, lead.explain());
   // Mutate the finding, because a spread would evaluate its lazy fields.
   return linearization === null
     ? findings
     : findings.map((finding) => Object.assign(finding, { linearization }));
 }
 
-function drawLongestOrder(
+function buildLongestLinearization(
   run: Run,
   { register }: Violation,
   { witness, findDeadEnd }: ExplainedConflict,

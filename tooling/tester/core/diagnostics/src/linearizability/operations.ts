@@ -58,7 +58,7 @@ export interface RegisterCall extends RegisterOp {
 export interface Conflict {
   /** All operations on the key, failed ones included. */
   readonly history: readonly RegisterCall[];
-  /** In the order of completion. */
+  /** The operations that contradict `unlinearizable`, in completion order. */
   readonly partners: readonly RegisterCall[];
   readonly unlinearizable: RegisterCall;
 }

@@ -1,11 +1,13 @@
 /**
- * Finds the messages that led to the reply to an update.
+ * Finds the messages that led a node to reply to an update. In this example, n1 replies to its client after
+ * three messages, and we find them from last to first:
  *
- *     n1 -> n0   propose write 3       the request that the last message answers
- *     n2 -> n0   append, term 2        what n0 received just before it answered
- *     n0 -> n1   propose_ok            what n1 received just before it replied to its client
+ *     n1 -> n0   propose write 3       the request that `propose_ok` answers
+ *     n2 -> n0   append, term 2        the last message that n0 received before it sent `propose_ok`
+ *     n0 -> n1   propose_ok            the last message that n1 received before it replied to the client
  *
- * A message does not name its trigger, so this only selects steps to draw. No sentence depends on it.
+ * The trace does not record what triggered a message, so the result is a guess. We use it only to choose the
+ * diagram's steps, and never state it as a fact.
  */
 import {
   isBetweenNodes,

@@ -12,21 +12,13 @@ import {
 import { listScalars, mayCarry } from "../evidence/carriers.ts";
 import { REACTION_NS } from "../evidence/handler-exchanges.ts";
 import { mentions } from "../evidence/message-body.ts";
+import { getEndTime } from "./call-end.ts";
 
 /** A message that forwarded a call, and that the network delivered more than once. */
 export interface DuplicatedCarrier {
   readonly call: DescribedCall;
   readonly message: SendEvent;
   readonly secondAt: Nanoseconds;
-}
-
-/** The index of the call's completion, or of its invocation if the history ends first. */
-export function getEndIndex({ invocation, completion }: DescribedCall): number {
-  return (completion ?? invocation).index;
-}
-
-export function getEndTime({ invocation, completion }: DescribedCall): Nanoseconds {
-  return (completion ?? invocation).time;
 }
 
 /**

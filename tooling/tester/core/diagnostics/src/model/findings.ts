@@ -16,24 +16,27 @@ import type {
 import { exchangeOf, type Operation, type Run, senderOf, typeOf } from "@gossip-glomers/trace";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
-import { findAskedNode, nameClient } from "../evidence/operations.ts";
+import { findAskedNode } from "../evidence/operations.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
-import type { Quote } from "../finding/story.ts";
-import { abbreviateOutcome, describeCall, describeCalls, MAX_VALUE_CHARS } from "../steps/describe-call.ts";
-import { findHistoryParams } from "../steps/history-params.ts";
+import { abbreviateOutcome, describeCall, describeCalls } from "../steps/describe-call.ts";
 import type { WitnessOperation } from "../steps/witness-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { abbreviateMiddle, abbreviateToDifference } from "../wording/abbreviate-middle.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { joinPhrases, type Phrase, phrase } from "../wording/phrase.ts";
+import { getEndIndex, getEndTime } from "./call-end.ts";
 import {
-  type DuplicatedCarrier,
-  findDuplicatedUpdate,
-  getEndIndex,
-  getEndTime,
-} from "./duplicated-update.ts";
+  abbreviateCall,
+  createOutcomeAbbreviator,
+  describeCallWithServer,
+  describeState,
+  isAmong,
+  type OutcomeAbbreviator,
+  quoteStates,
+  type StateDescription,
+} from "./describe-state.ts";
+import { type DuplicatedCarrier, findDuplicatedUpdate } from "./duplicated-update.ts";
 import { buildLinearization } from "./linearization.ts";
 import { identifyViolation, identifyWrongCall } from "./symptom.ts";
 
@@ -42,7 +45,6 @@ import { identifyViolation, identifyWrongCall } from "./symptom.ts";
  * actual result is forbidden.
  */
 const MAX_ALTERNATIVES = 3;
-const MAX_QUOTED_STATES = 4;
 
 /** A key for which the linearization search got stuck before the end of the history. */
 interface StuckKey extends KeyResult {
@@ -120,69 +122,77 @@ function explainKey(run: Run, result: StuckKey): FindingCase {
 }
 
 function explainCounterexample(run: Run, counterexample: Counterexample): FindingCase {
-  const { deadEnd, witness, assumedCount } = counterexample;
-  const { blocked, states, linearization } = deadEnd;
-  const lastUpdate = linearization.findLast(({ hasChangedState }) => hasChangedState);
-  // The witness may contain only the call that failed to linearize, and omit the earlier operations that it
-  // depends on. In that case, also show the last update, to explain the current state.
-  const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
-  const refused = deadEnd.refused.at(-1);
-  const contradictory = needsUpdate ? [lastUpdate, blocked] : witness;
-  const calls = sortByCompletion(
-    refused === undefined ? contradictory : [...contradictory, refused],
-    blocked,
-  );
-
+  const { deadEnd } = counterexample;
+  const calls = listConflictingCalls(counterexample);
   const abbreviate = createOutcomeAbbreviator(deadEnd);
   const allowed = listAllowedOutcomes(deadEnd);
-  const headline = buildHeadline(run, blocked, allowed, abbreviate);
   // If only one state is possible and the headline lists its allowed outcomes, the details would add nothing.
-  const isHeadlineComplete = allowed !== null && states.length === 1;
+  const isHeadlineComplete = allowed !== null && deadEnd.states.length === 1;
 
   const duplicate = findDuplicatedUpdate(run, deadEnd, calls);
   const kill = findKill(run, calls);
-  const facts = [...(kill?.facts ?? []), ...describeDuplicate(duplicate)];
-  const cited = duplicate === null ? [] : [duplicate.message];
+  const faultFacts = [...(kill?.facts ?? []), ...describeDuplicate(duplicate)];
   // A failed update may fit the result by coincidence, so blame it only if we found no kill or duplicate
   // message.
-  const failure = facts.length > 0 ? null : findSuspectFailure(run, counterexample);
-  const state = describeState(run, deadEnd, witness);
-  const named = failure === null && refused === undefined ? state.named : [];
-  // "These 2 operations" would be ambiguous beside a third.
-  const isAmbiguous = witness.length > 1 && named.some((call) => !isAmong(call, witness));
-  let because = joinPhrases(state.facts, facts, isAmbiguous ? [] : describeWitness(counterexample));
-  if (failure !== null)
-    because = joinPhrases(describeSuspectFailure(failure), phrase("advice-definite-error"));
-  // If the model rejected an operation whose outcome is unknown, the model itself may have a bug. Report this
-  // instead of any other explanation.
-  if (refused !== undefined) because = describeRefusal(refused);
-  const operations = failure === null ? calls : [failure, ...calls];
+  const failure = faultFacts.length > 0 ? null : findSuspectFailure(run, counterexample);
+  const { facts, named } = explainWrongResult(run, counterexample, faultFacts, failure);
+
   const suspects: WitnessOperation[] = [];
   if (duplicate !== null && !calls.includes(duplicate.call)) suspects.push(describeCall(duplicate.call));
   if (failure !== null) suspects.push(describeCall(failure, { isRootCause: true }));
-  for (const call of named)
+  for (const call of named) {
     suspects.push({ ...describeCall(call), operation: findLastEventBefore(call, deadEnd) });
+  }
+  // List the suspects right after the wrong call, so that the diagram keeps them if it runs out of room.
   const shown = describeCalls(calls).toSpliced(1, 0, ...suspects);
+  const cited = duplicate === null ? [] : [duplicate.message];
+  const cause = { ...kill, facts: faultFacts, cited, isInternal: true };
+  const operations = failure === null ? calls : [failure, ...calls];
   return {
-    headline,
-    because,
-    signature: facts[0]?.id,
-    steps: listWitnessSteps(run, { operations: shown, cause: { ...kill, facts, cited, isInternal: true } }),
+    headline: buildHeadline(run, deadEnd.blocked, allowed, abbreviate),
+    because: facts,
+    signature: faultFacts[0]?.id,
+    steps: listWitnessSteps(run, { operations: shown, cause }),
     operations: [...new Set(operations.map(getEndIndex))],
     details: isHeadlineComplete ? [] : quoteStates(deadEnd, abbreviate),
   };
 }
 
-type OutcomeAbbreviator = (outcome: DescribedOutcome) => DescribedOutcome;
+/** Lists the calls that contradict each other. The call that could not be linearized comes last. */
+function listConflictingCalls({ deadEnd, witness, assumedCount }: Counterexample): readonly DescribedCall[] {
+  const { blocked, linearization, refused } = deadEnd;
+  const lastUpdate = linearization.findLast(({ hasChangedState }) => hasChangedState);
+  // The witness may contain only the call that failed to linearize, and omit the earlier operations that it
+  // depends on. In that case, also show the last update, to explain the current state.
+  const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
+  const conflicting = needsUpdate ? [lastUpdate, blocked] : witness;
+  return sortByCompletion([...conflicting, ...refused.slice(-1)], blocked);
+}
 
 /**
- * Returns a function that shortens an outcome. It keeps the part where the observed and allowed outcomes
- * differ.
+ * Chooses the sentences that explain the wrong result.
+ *
+ * @param faultFacts the facts about a kill or a duplicated message
+ * @param failure a failed update that may have taken effect
  */
-function createOutcomeAbbreviator({ blocked, states }: DeadEnd): OutcomeAbbreviator {
-  const outcomes = [blocked.outcome, ...states.flatMap(({ allowed }) => allowed)];
-  const abbreviateOutput = abbreviateToDifference(outcomes.flatMap(outputOf), MAX_VALUE_CHARS);
-  return (outcome) => abbreviateOutcome(outcome, abbreviateOutput);
+function explainWrongResult(
+  run: Run,
+  counterexample: Counterexample,
+  faultFacts: readonly Phrase[],
+  failure: DescribedCall | null,
+): StateDescription {
+  const { deadEnd, witness } = counterexample;
+  // If the model rejected an operation whose outcome is unknown, the model itself may have a bug. Report this
+  // instead of any other explanation.
+  const refused = deadEnd.refused.at(-1);
+  if (refused !== undefined) return { facts: describeRefusal(refused), named: [] };
+  if (failure !== null) {
+    return { facts: [describeSuspectFailure(failure), phrase("advice-definite-error")], named: [] };
+  }
+  const { facts, named } = describeState(run, deadEnd, witness);
+  // Omit "These 2 operations contradict each other" if the text names a third, because it would be ambiguous.
+  const isAmbiguous = witness.length > 1 && named.some((call) => !isAmong(call, witness));
+  return { facts: joinPhrases(facts, faultFacts, isAmbiguous ? [] : describeWitness(counterexample)), named };
 }
 
 /**
@@ -202,88 +212,15 @@ function buildHeadline(
   allowed: readonly DescribedOutcome[] | null,
   abbreviate: OutcomeAbbreviator,
 ): HeadlinePhrase {
-  const observed = { ...describeServedCall(run, blocked), outcome: abbreviate(blocked.outcome) };
+  const observed = { ...describeCallWithServer(run, blocked), outcome: abbreviate(blocked.outcome) };
   if (allowed === null) return phrase("model-forbids", observed);
   return phrase("model-allows-only", { ...observed, allowed: allowed.map(abbreviate) });
-}
-
-function describeServedCall(run: Run, call: DescribedCall): { call: string; server?: string } {
-  const { server } = findHistoryParams(run, call.invocation);
-  return { call: abbreviateCall(call), ...(server !== undefined && { server }) };
-}
-
-/** Quotes the results that each possible state allows, unless there is only one state. */
-export function quoteUncertainStates(deadEnd: DeadEnd): readonly Quote[] {
-  const isKnown = deadEnd.states.length === 1 && !deadEnd.hasMoreStates;
-  return isKnown ? [] : quoteStates(deadEnd, createOutcomeAbbreviator(deadEnd));
-}
-
-interface StateDescription {
-  readonly facts: readonly Phrase[];
-  /** The operations that the facts name. The diagram must show them. */
-  readonly named: readonly DescribedCall[];
-}
-
-/**
- * Describes the model's state where the linearization got stuck.
- *
- * @param witness the operations that contradict each other
- */
-export function describeState(
-  run: Run,
-  deadEnd: DeadEnd,
-  witness: readonly Pick<DescribedCall, "invocation">[],
-): StateDescription {
-  const { states, hasMoreStates, linearization, blocked } = deadEnd;
-  const [only] = states;
-  if (only === undefined || states.length > 1 || hasMoreStates) {
-    return {
-      facts: [phrase("model-several-states", { count: states.length, hasMore: hasMoreStates })],
-      named: [],
-    };
-  }
-  const state = abbreviateMiddle(only.state, MAX_VALUE_CHARS);
-  const update = linearization.findLast(({ hasChangedState }) => hasChangedState);
-  if (update === undefined) return { facts: [phrase("model-state-unchanged", { state })], named: [] };
-  const stateAfter = phrase("model-state-after", { ...describeServedCall(run, update), state });
-
-  // If the update was still in progress, only an earlier result shows that it had taken effect.
-  const precedesBlocked = (call: DescribedCall) =>
-    call.outcome.type !== "info" && getEndIndex(call) < blocked.invocation.index;
-  const observer = linearization
-    .slice(linearization.indexOf(update) + 1)
-    .filter((call) => isAmong(call, witness))
-    .findLast(precedesBlocked);
-  if (precedesBlocked(update) || observer === undefined) return { facts: [stateAfter], named: [update] };
-  const seenEarlier = phrase("model-state-seen-earlier", {
-    client: nameClient(run, observer.invocation),
-    call: abbreviateCall(observer),
-    outcome: abbreviateOutcome(observer.outcome),
-    laterClient: nameClient(run, blocked.invocation),
-    laterCall: abbreviateCall(blocked),
-  });
-  return { facts: [stateAfter, seenEarlier], named: [update, observer] };
 }
 
 /** Returns the last event of `call` before the wrong reply. A later completion would explain nothing. */
 function findLastEventBefore(call: DescribedCall, { blocked }: DeadEnd): Operation {
   const { completion, invocation } = call;
   return completion && completion.index < getEndIndex(blocked) ? completion : invocation;
-}
-
-/** Quotes the first few possible states with the outcomes that each allows, and counts the rest. */
-function quoteStates({ states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbreviator): readonly Quote[] {
-  const printedStates = states.map(({ state }) => state);
-  const abbreviateState = abbreviateToDifference(printedStates, MAX_VALUE_CHARS);
-  const quotes: Phrase[] = [];
-  for (const { state, allowed } of states.slice(0, MAX_QUOTED_STATES)) {
-    quotes.push(
-      phrase("detail-model-allows", { state: abbreviateState(state), allowed: allowed.map(abbreviate) }),
-    );
-  }
-  const count = states.length - quotes.length;
-  if (count > 0) quotes.push(phrase("detail-model-more-states", { count, hasMore: hasMoreStates }));
-  return quotes.map((quote) => ({ ...quote, repeats: "linearization" }));
 }
 
 /**
@@ -373,16 +310,4 @@ function explainViolation(run: Run, { message, calls }: ViolatedInvariant): Find
 function sortByCompletion(calls: readonly DescribedCall[], last: DescribedCall): readonly DescribedCall[] {
   const earlier = calls.filter(({ invocation }) => invocation !== last.invocation);
   return [...earlier.sort((a, b) => getEndIndex(a) - getEndIndex(b)), last];
-}
-
-function isAmong(call: DescribedCall, calls: readonly Pick<DescribedCall, "invocation">[]): boolean {
-  return calls.some(({ invocation }) => invocation.index === call.invocation.index);
-}
-
-function abbreviateCall({ text }: DescribedCall): string {
-  return abbreviateMiddle(text, MAX_VALUE_CHARS);
-}
-
-function outputOf(outcome: DescribedOutcome): readonly string[] {
-  return outcome.type === "ok" && outcome.output !== null ? [outcome.output] : [];
 }

@@ -5,7 +5,7 @@
 
 import type { DescribedCall, ViolatedInvariant } from "@gossip-glomers/checkers";
 import type { Symptom } from "../finding/model-evidence.ts";
-import { getEndIndex } from "./duplicated-update.ts";
+import { getEndIndex } from "./call-end.ts";
 
 export function identifyWrongCall({ invocation, outcome }: DescribedCall): Symptom {
   const error = outcome.type === "fail" ? outcome.error : null;

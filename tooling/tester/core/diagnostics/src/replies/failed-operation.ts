@@ -39,7 +39,7 @@ import {
 } from "@gossip-glomers/trace";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { explainForwardedRefusal } from "../causes/service-updates.ts";
-import { locateErrorReply } from "../crashes/crash.ts";
+import { locateErrorReply } from "../crashes/thrown-error.ts";
 import { findOnlyInput } from "../evidence/handler-exchanges.ts";
 import { clientsExpectStateErrors, listOperationMessageIds } from "../evidence/operations.ts";
 import { traceCalls } from "../evidence/request-trail.ts";

@@ -31,12 +31,14 @@ export function abridgeFindings(
   // The original finding may say that the run also fails without faults. Keep that sentence, because it
   // explains why the shrunk run has no faults.
   const original = findings[0]?.story.phrases.because ?? [];
-  const kept = phrases.because.some(clearsFaults) ? [] : original.filter(clearsFaults);
-  if (verdict === null && kept.length === 0 && !phrases.because.some(isAboutMaelstrom))
+  const keptSentences = phrases.because.some(saysFaultsAreIrrelevant)
+    ? []
+    : original.filter(saysFaultsAreIrrelevant);
+  if (verdict === null && keptSentences.length === 0 && !phrases.because.some(isAboutMaelstrom))
     return [first, ...others];
 
   const because = phrases.because.filter((sentence) => !isAboutMaelstrom(sentence));
-  because.push(...kept);
+  because.push(...keptSentences);
   if (verdict !== null) {
     const isOriginalOnly = findMaelstromVerdict(shrunk, isValid) !== verdict;
     because.push(phrase("maelstrom-verdict", { verdict, isOriginalOnly }));
@@ -55,7 +57,7 @@ function findMaelstromVerdict(findings: readonly Finding[], isValid: boolean): M
   return different === "unknown" ? null : different;
 }
 
-function clearsFaults({ id }: Phrase): boolean {
+function saysFaultsAreIrrelevant({ id }: Phrase): boolean {
   return id === "fails-without-faults";
 }
 

@@ -1,4 +1,5 @@
 /** Explains why a test could not be run to its end. */
+
 import { checkNodeFaults, hasDeadlock, type RunError } from "@gossip-glomers/checkers";
 import type { Run, SetupFailure } from "@gossip-glomers/trace";
 import { adviseOnImport } from "../crashes/launch-advice.ts";
@@ -11,7 +12,7 @@ import { findCallBlockingInit } from "../replies/failed-operation.ts";
 import { explainDuplicateReplies } from "../triage/duplicate-reply.ts";
 import { explainServiceRequests } from "../triage/service-request.ts";
 import { removeColours } from "../wording/excerpts.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { rewordViolation } from "../wording/violations.ts";
 import { explainVerdict } from "./explain.ts";
@@ -48,55 +49,75 @@ export function explainCrash(
   const [firstLine = "", ...hints] = message.split("\n");
   const importAdvice = adviseOnImport(firstLine);
   if (importAdvice !== null) hints.push(importAdvice);
-  const exception = describeSetupException(run).map((sentence) => render(sentence));
+  const exception = renderLines(describeSetupException(run));
   if (exception.length > 0)
     return [...exception, ...(importAdvice === null ? [] : [importAdvice])].join("\n");
-  const unmatchedReplies = explainUnmatchedReplies(run).map(({ summary }) => summary);
   if (failure === undefined) {
+    const unmatchedReplies = explainUnmatchedReplies(run).map(({ summary }) => summary);
     return [firstLine, ...locateThrownError(run, firstLine), ...unmatchedReplies, ...hints].join("\n");
   }
 
   const { node, problem } = failure;
-  const isTimeout = problem === "timeout";
-  const mutingReply = mutesNodes && isTimeout ? findMutingReply(run, node) : undefined;
+  const mutingReply = mutesNodes && problem === "timeout" ? findMutingReply(run, node) : undefined;
   if (mutingReply !== undefined) return [...formatWithQuotes(mutingReply), firstLine].join("\n");
   const invalidReply = explainInvalidSetupReply(run, failure);
   if (invalidReply !== undefined) {
-    const restart = describeRestart(run, node).map((line) => render(line));
-    return [
-      invalidReply.story.headline,
-      invalidReply.story.because,
-      ...indentQuotes(invalidReply),
-      ...restart,
-    ].join("\n");
+    const { headline, because } = invalidReply.story;
+    const restart = renderLines(describeRestart(run, node));
+    return [headline, because, ...indentQuotes(invalidReply), ...restart].join("\n");
   }
+  return listSetupFailureLines(run, failure, { firstLine, hints, isBrief }).join("\n");
+}
 
-  const ownUnmatched = explainUnmatchedReplies(run).find((finding) => finding.node === node);
-  const lines =
-    isTimeout && ownUnmatched !== undefined
-      ? [ownUnmatched.summary]
-      : [rewordViolation(firstLine), ...unmatchedReplies];
-  const restart = describeRestart(run, node);
-  lines.push(...restart.map((line) => render(line)));
-  const serviceRequests = explainServiceRequests(run);
-  lines.unshift(...serviceRequests.flatMap(formatWithQuotes));
+/** Lists the lines that explain a failed setup: known causes, the failure itself, stderr, and then advice. */
+function listSetupFailureLines(
+  run: Run,
+  failure: SetupFailure,
+  { firstLine, hints, isBrief }: { firstLine: string; hints: readonly string[]; isBrief: boolean },
+): readonly string[] {
+  const { node } = failure;
   const blockingCall = isInitTimeout(failure) ? findCallBlockingInit(run, node) : null;
-  const findings = listFaults(run, node, blockingCall?.params.callee);
-  const deadlock = findings.find(({ kind }) => kind === "deadlock");
-  if (deadlock !== undefined) lines.unshift(deadlock.story.headline, deadlock.story.because);
+  const faults = listFaults(run, node, blockingCall?.params.callee);
+  const deadlock = faults.find(({ kind }) => kind === "deadlock");
+  const malformedRequests = explainServiceRequests(run);
+  const restart = describeRestart(run, node);
   const { facts, advice } = explainSetupFailure(run, failure);
+
+  const lines: string[] = [];
+  if (deadlock !== undefined) lines.push(deadlock.story.headline, deadlock.story.because);
+  lines.push(...malformedRequests.flatMap(formatWithQuotes));
+  lines.push(...describeFailedRequest(run, failure, firstLine));
+  lines.push(...renderLines(restart));
   if (facts.length > 0) lines.push(render(facts));
-  lines.push(...findings.filter((finding) => finding !== deadlock).map(({ summary }) => summary));
+  lines.push(...faults.filter((finding) => finding !== deadlock).map(({ summary }) => summary));
 
   const stderr = readStderrTail(run, node);
   lines.push(stderr.length === 0 ? "It wrote nothing to stderr." : "Its last output on stderr:");
   const isExitExplained = facts.some(({ id }) => id === "crashed" || id === "exited-without-handler");
-  const isCauseKnown = findings.length > 0 || isExitExplained || serviceRequests.length > 0;
-  const briefLines = isCauseKnown ? BRIEF_STDERR_LINES.besideCause : BRIEF_STDERR_LINES.alone;
-  lines.push(...(isBrief ? stderr.slice(-briefLines) : stderr).map((line) => `  ${line}`));
+  const isCauseKnown = faults.length > 0 || isExitExplained || malformedRequests.length > 0;
+  const briefLineCount = isCauseKnown ? BRIEF_STDERR_LINES.besideCause : BRIEF_STDERR_LINES.alone;
+  const quoted = isBrief ? stderr.slice(-briefLineCount) : stderr;
+  lines.push(...quoted.map((line) => `  ${line}`));
+
   // Omit the hints if the cause is known, because they only guess why a node is silent.
-  if (hasDeadlock(run) || serviceRequests.length > 0 || restart.length > 0) return lines.join("\n");
-  return [...lines, ...hints, ...advice.map((sentence) => render(sentence))].join("\n");
+  if (hasDeadlock(run) || malformedRequests.length > 0 || restart.length > 0) return lines;
+  return [...lines, ...hints, ...renderLines(advice)];
+}
+
+/** Returns the error's first line, unless the node only seemed silent because the client dropped its reply. */
+function describeFailedRequest(
+  run: Run,
+  { node, problem }: SetupFailure,
+  firstLine: string,
+): readonly string[] {
+  const unmatchedReplies = explainUnmatchedReplies(run);
+  const droppedReply = unmatchedReplies.find((finding) => finding.node === node);
+  if (problem === "timeout" && droppedReply !== undefined) return [droppedReply.summary];
+  return [rewordViolation(firstLine), ...unmatchedReplies.map(({ summary }) => summary)];
+}
+
+function renderLines(sentences: readonly Phrase[]): readonly string[] {
+  return sentences.map((sentence) => render(sentence));
 }
 
 function isInitTimeout(failure: SetupFailure): boolean {

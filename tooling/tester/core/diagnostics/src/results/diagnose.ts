@@ -78,44 +78,50 @@ export function diagnose(run: Run, verdict: RunVerdict, options: DiagnoseOptions
 }
 
 function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): readonly Finding[] {
-  const omitsCostly = options.omitsCostlyWarnings === true && !options.isCutShort && isFlawless(run, verdict);
-  const searches: readonly (() => readonly Finding[])[] = [
-    () => explainLoggedRaces(run),
-    () => explainRepeatedErrors(run),
-    () => explainServiceRequests(run),
-    () => (omitsCostly ? [] : explainReplies(run, options, listWaitingRequests(run, verdict))),
-    () => (run.history.some(({ f }) => f === "assign") ? explainLostCommits(run) : []),
-    () => (omitsCostly ? [] : explainStorm(run)),
-    () => explainRejectedTypes(run),
-  ];
-  const explainPart = (part: PartVerdict) =>
-    explainSafely(run, () => explainVerdict(run, part, options.isCutShort), part);
-  const parts = new Map(verdict.parts);
-  if (omitsCostly) parts.delete("workload");
+  const { isCutShort, maelstromCompat, unfiredFaults = [], unfiredKinds = [] } = options;
+  const omitsCostly = options.omitsCostlyWarnings === true && !isCutShort && isFlawless(run, verdict);
+  const findings: Finding[] = [];
+  const add = (explain: () => readonly Finding[]) => findings.push(...explainSafely(run, explain));
+  const addVerdict = (part: PartVerdict) =>
+    findings.push(...explainSafely(run, () => explainVerdict(run, part, isCutShort), part));
+
+  addVerdict(verdict.nodeFaults);
+
+  // These warnings use only the trace, so they do not depend on what the checkers found.
+  add(() => explainLoggedRaces(run));
+  add(() => explainRepeatedErrors(run));
+  add(() => explainServiceRequests(run));
+  if (!omitsCostly) add(() => explainReplies(run, options, listWaitingRequests(run, verdict)));
+  const isKafka = run.history.some(({ f }) => f === "assign");
+  if (isKafka) add(() => explainLostCommits(run));
+  if (!omitsCostly) add(() => explainStorm(run));
+  add(() => explainRejectedTypes(run));
+
+  for (const [name, part] of verdict.parts) {
+    if (!omitsCostly || name !== "workload") addVerdict(part);
+  }
+
   // If the run was cut short, we cannot know Maelstrom's verdict, because Maelstrom would have kept running.
-  const hasMaelstromVerdict = !options.isCutShort && !options.isUnknownToMaelstrom;
-  const findings = [
-    ...explainPart(verdict.nodeFaults),
-    // The searches use only the trace, and run regardless of what the checkers found.
-    ...searches.flatMap((search) => explainSafely(run, search)),
-    ...[...parts.values()].flatMap(explainPart),
-    ...(hasMaelstromVerdict
-      ? explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat))
-      : []),
-    ...(options.missesPowerLoss === true ? [explainMissedPowerLoss()] : []),
-    ...explainSafely(run, () => explainUnfiredFaults(run, options.unfiredFaults ?? [])),
-    ...explainUnfiredKinds(options.unfiredKinds ?? []),
-    // Put the uncaught-error warning last, so that it tops the report only if there are no other findings.
-    ...explainSafely(run, () => explainUncaughtErrors(run)),
-  ].map(
+  const hasMaelstromVerdict = !isCutShort && !options.isUnknownToMaelstrom;
+  if (hasMaelstromVerdict) add(() => explainDisagreement(run, verdict, maelstromCompat));
+  if (options.missesPowerLoss === true) findings.push(explainMissedPowerLoss());
+  add(() => explainUnfiredFaults(run, unfiredFaults));
+  findings.push(...explainUnfiredKinds(unfiredKinds));
+  // Put the uncaught-error warning last, so that it tops the report only if there are no other findings.
+  add(() => explainUncaughtErrors(run));
+
+  const promoted = findings.map(
     (finding): Finding => (isFatalMistake(finding, verdict) ? { ...finding, severity: "error" } : finding),
   );
-  if (!options.isCutShort) return triage(run, findings);
-  const proven = findings.filter((finding) => !needsEndOfRun(finding));
+  if (!isCutShort) return triage(run, promoted);
+  const proven = promoted.filter((finding) => !needsEndOfRun(finding));
   return triage(run, proven, { isCutShort: true });
 }
 
-/** Whether a search's warning reports a mistake that has made the run invalid. */
+/**
+ * Whether the `mistakes` checker rejected the run for the problem that this finding reports. If so, the
+ * finding is an error rather than a warning.
+ */
 function isFatalMistake(finding: Finding, { parts }: RunVerdict): boolean {
   const { valid, analysis } = parts.get("mistakes") ?? {};
   if (valid !== false || analysis?.kind !== "mistakes") return false;

@@ -13,6 +13,7 @@ import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { MaelstromVerdict, Oversight } from "../wording/phrases/results.ts";
 
+/** The node faults that Maelstrom cannot detect. */
 const INVISIBLE_FAULTS: readonly NodeFault["fault"][] = ["data-race", "deadlock"];
 
 export function explainDisagreement(
@@ -34,6 +35,7 @@ export function explainDisagreement(
   return buildFindings(run, "verdicts-differ", "warning", [{ headline }]);
 }
 
+/** Warns that Maelstrom may accept a run that we reject only because of node faults, or a stricter check. */
 function explainOverlookedFaults(run: Run, { nodeFaults, parts }: RunVerdict): readonly Finding[] {
   const maelstrom = mergeValidity([...parts.values()].map((part) => (part.other ?? part).valid));
   if (maelstrom !== true || nodeFaults.analysis?.kind !== "node-faults") return [];
@@ -95,6 +97,10 @@ function toMaelstromVerdict(valid: Validity): MaelstromVerdict | "unknown" {
   return valid ? "accepts" : "rejects";
 }
 
+/**
+ * Names the weakness in Maelstrom's checks that hides the first failed check. Returns undefined if none
+ * applies.
+ */
 function findOversight(parts: RunVerdict["parts"]): Oversight | undefined {
   const analysis = [...parts.values()].find(({ valid }) => valid === false)?.analysis;
   switch (analysis?.kind) {

@@ -10,7 +10,7 @@ import { findLastExchange, type Operation, type Run } from "@gossip-glomers/trac
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import { explainForwardedRefusal } from "../causes/service-updates.ts";
-import { locateErrorReply } from "../crashes/crash.ts";
+import { locateErrorReply } from "../crashes/thrown-error.ts";
 import { findAskedNode, findInvocation, listOperationMessageIds } from "../evidence/operations.ts";
 import {
   classifyFailure,
@@ -31,10 +31,10 @@ const MAX_QUOTED_WORDS = 20;
 export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis): readonly Finding[] {
   const isMalformed = (op: Operation) => classifyFailure(run, op) === "malformed-reply";
   const others = operations.filter((op) => !isMalformed(op));
-  const groupOf = (op: Operation) => identifyGroup(run, op);
+  const getGroup = (op: Operation) => identifyGroup(run, op);
   return [
     ...explainMalformedReplies(run, operations.filter(isMalformed)),
-    ...buildFindingsByNode(run, "unexpected-exception", "warning", others, groupOf, (op) =>
+    ...buildFindingsByNode(run, "unexpected-exception", "warning", others, getGroup, (op) =>
       explainException(run, op),
     ),
   ];

@@ -22,7 +22,7 @@ import { capitalize } from "../wording/english.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainExceptions } from "./explain-exceptions.ts";
 
-/** The findings of one checker's verdict on a run. */
+/** Returns the findings for one checker's verdict. */
 export function explainVerdict(
   run: Run,
   { valid, analysis, result }: PartVerdict,
@@ -47,7 +47,7 @@ export function explainVerdict(
     case "malformed-operation":
       return explainMalformedOperation(run, analysis.error);
     case "mistakes":
-      // The searches in diagnose.ts explain these, because they also report the cases that prove nothing.
+      // diagnose.ts reports these problems from the trace, together with similar ones that are only warnings.
       return [];
     case "model-error":
       return explainModelError(run, analysis.error);
@@ -60,7 +60,8 @@ export function explainVerdict(
     case "specification":
       return explainSpecification(run, analysis);
     case "stats":
-      // A history without a trace is not invalid merely because one kind of operation never succeeded.
+      // The finding may be only a warning. For example, a history without a trace stays valid even if one
+      // operation type never succeeded.
       return explainStats(
         run,
         analysis,

@@ -21,7 +21,7 @@ export interface RequirementViolation {
    * cause.
    */
   readonly messages: readonly number[];
-  /** The id of one of `messages`, whose sender kept a value waiting. It is marked as the root cause. */
+  /** The id of a message in `messages` that its sender delayed. That message is marked as the root cause. */
   readonly delayed?: number | undefined;
 }
 
@@ -38,28 +38,30 @@ export function explainRequirementViolation(
     const because = [demand, exception.headline, ...(exception.because ?? [])];
     return buildFindings(run, kind, "error", [{ ...exception, headline, because }]);
   }
-  const shown = showCase(run, violation);
-  const because = [...(shown.because ?? []), demand];
+  const example = buildExample(run, violation);
+  const because = [...(example.because ?? []), demand];
   return buildFindings(run, kind, "error", [
-    { ...shown, headline, because, signature: shown.signature ?? kind },
+    { ...example, headline, because, signature: example.signature ?? kind },
   ]);
 }
 
 /**
- * Whether the finding points to a specific code execution. Only then is it worth recording source lines. For
- * a `missed-limit` finding, this requires that a node raised an error or kept a value waiting.
+ * Whether the finding points to specific code that a node executed. Only then is it worth recording source
+ * lines. For a `missed-limit` finding, this requires that a node raised an error or delayed a value.
  */
 export function hasExecution({ kind, story }: Finding): boolean {
   if (kind !== "missed-limit") return kind === "disqualified";
   return story.failedAt !== undefined || story.steps.some(({ isRootCause }) => isRootCause);
 }
 
-function showCase(run: Run, violation: RequirementViolation): Omit<FindingCase, "headline"> {
-  const asked = clientRequests(run).find(({ request }) => request.id === violation.request);
+function buildExample(run: Run, violation: RequirementViolation): Omit<FindingCase, "headline"> {
+  const clientRequest = clientRequests(run).find(({ request }) => request.id === violation.request);
   const messages = violation.messages.flatMap((id) => run.messages.get(id) ?? []);
   const rootCause = messages.find(({ id }) => id === violation.delayed);
-  if (asked === undefined) return { steps: listWitnessSteps(run, { messages, rootCause }) };
-  if (asked.hasTimedOut) return explainSkip(run, asked);
+  if (clientRequest === undefined) return { steps: listWitnessSteps(run, { messages, rootCause }) };
+  if (clientRequest.hasTimedOut) return explainSkip(run, clientRequest);
   const cause = { facts: [], cited: messages };
-  return { steps: listWitnessSteps(run, { messages: [asked.request], symptom: asked.reply, cause }) };
+  return {
+    steps: listWitnessSteps(run, { messages: [clientRequest.request], symptom: clientRequest.reply, cause }),
+  };
 }

@@ -1,4 +1,7 @@
-/** Explains the requested faults that never fired. The engine finds them, because it reads scripts. */
+/**
+ * Explains the requested faults that never fired. The engine detects them, because only it parses fault
+ * scripts.
+ */
 import { type CrashPoint, isExactRecord, type Run } from "@gossip-glomers/trace";
 import { type Finding, plainFinding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -13,7 +16,10 @@ export interface UnfiredFault {
   readonly point?: CrashPoint;
 }
 
-/** Returns one warning for all the lines. It explains the first line, but prefers one that cost the verdict. */
+/**
+ * Returns one warning for all unfired lines of a fault script, and explains one of the lines. Prefers a fault
+ * that never started over one that started on an idle link.
+ */
 export function explainUnfiredFaults(run: Run, faults: readonly UnfiredFault[]): readonly Finding[] {
   const first = faults.find(({ wasLinkIdle }) => !wasLinkIdle) ?? faults[0];
   if (first === undefined) return [];

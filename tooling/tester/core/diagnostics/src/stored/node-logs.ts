@@ -8,7 +8,7 @@ import {
   runOfEvents,
   type StoredRun,
 } from "@gossip-glomers/trace";
-import { abbreviateError } from "../crashes/crash.ts";
+import { abbreviateLoggedError } from "../crashes/thrown-error.ts";
 import { type Finding, plainFinding } from "../finding/finding.ts";
 import { listEntries } from "../logs/entries.ts";
 import { describeLoggedErrors, type ErrorNote, identifyError } from "../logs/logged-errors.ts";
@@ -38,7 +38,7 @@ export function describeLastError(node: string, log: readonly string[]): readonl
   if (last === undefined || INTERRUPT.test(last.message)) return [];
   const [first] = listErrors(nodeLogs);
   if (first !== undefined && identifyError(first.error) === identifyError(last)) return [];
-  return [phrase("last-error-logged", { text: abbreviateError(last) })];
+  return [phrase("last-error-logged", { text: abbreviateLoggedError(last) })];
 }
 
 /** Returns a finding for each logged exception, which quotes its lines of stderr. */

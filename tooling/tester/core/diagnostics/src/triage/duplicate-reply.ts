@@ -58,8 +58,8 @@ export function explainDuplicateReplies(run: Run, mutesNodes = false): readonly 
   const duplicates = findDuplicateReplies(run).toSorted(
     (a, b) => Number(isHarmful(b)) - Number(isHarmful(a)),
   );
-  const nodeOf = ({ request }: DuplicateReply) => request.dest;
-  return buildFindingsByNode(run, "duplicate-reply", "warning", duplicates, nodeOf, (duplicate) =>
+  const getNode = ({ request }: DuplicateReply) => request.dest;
+  return buildFindingsByNode(run, "duplicate-reply", "warning", duplicates, getNode, (duplicate) =>
     explainDuplicate(run, duplicate, mutesNodes),
   );
 }

@@ -1,14 +1,15 @@
 /**
- * Explains the storm that `findStorm` detects, by the message that drives it:
+ * Explains a message storm that the checker's `findStorm` detected. The explanation depends on the traffic
+ * that drives the storm:
  *
  *     replies to replies    n0 and n1 acknowledge each other's acknowledgements
- *     circulation           n0 sends n1 a message again and again, and keeps receiving it
- *     forwarding loop       the same, but each hop changes the message
- *     resending             n0 sends n1 a message again and again, although no receipt triggers it
- *     endless retries       n0 resends its requests to n1 at a calm pace, and no node ever replies to one
+ *     circulation           n0 keeps sending n1 a message, because it keeps receiving that message
+ *     forwarding loop       like circulation, but each hop changes the message
+ *     resending             n0 keeps sending n1 a message, without receiving it again
+ *     endless retries       n0 retries its requests to n1 at a low rate, and no node ever replies to one
  *
- * Resending comes from a retry loop. If a call of that loop is refused or lost, the story shows it. Otherwise
- * either the pause or the check for the acknowledgement is broken.
+ * Resending comes from a retry loop. If a call in that loop is refused or lost, the story shows the call.
+ * Otherwise the loop either does not wait between attempts, or does not recognise the acknowledgement.
  */
 
 import {
@@ -49,11 +50,11 @@ export function explainStorm(run: Run): readonly Finding[] {
   if (storm.retries !== null) return explainEndlessRetries(run, storm, storm.retries);
   const timeouts = hasFaults(run) ? 0 : run.history.filter((op) => isTimeout(run, op)).length;
   const { facts, advice, shown, blamed = shown.at(-1) } = explainTraffic(run, storm);
-  const harm = timeouts === 0 ? [] : [phrase("operations-timed-out", { count: timeouts })];
+  const timeoutNote = timeouts === 0 ? [] : [phrase("operations-timed-out", { count: timeouts })];
   return buildFindings(run, "flood", "warning", [
     buildCase({
       headline: describeVolume(storm),
-      facts: [...facts, ...harm],
+      facts: [...facts, ...timeoutNote],
       advice,
       steps: listWitnessSteps(run, { messages: shown, rootCause: blamed }),
       node: null,
@@ -74,7 +75,7 @@ function explainEndlessRetries(run: Run, storm: Storm, retries: EndlessRetries):
       headline: describeVolume(storm),
       facts: [
         phrase("retries-never-answered", { type: typeOf(first) }),
-        ...(hasOtherWriter(Journal.of(run).sentOnLink(first.src, first.dest)) ? [] : [resending]),
+        ...(hasWrongSrc(Journal.of(run).sentOnLink(first.src, first.dest)) ? [] : [resending]),
       ],
       steps: listWitnessSteps(run, { messages: [first, second], rootCause: first }),
       node: null,
@@ -86,7 +87,7 @@ function explainEndlessRetries(run: Run, storm: Storm, retries: EndlessRetries):
  * Whether any message has a `src` other than its real sender. Counting by `src` would then blame the wrong
  * node.
  */
-function hasOtherWriter(messages: readonly SendEvent[]): boolean {
+function hasWrongSrc(messages: readonly SendEvent[]): boolean {
   return messages.some(({ writer }) => writer !== undefined);
 }
 
@@ -119,7 +120,7 @@ function explainTraffic(run: Run, { replyChain, loop, repetition }: Storm): Traf
     const link = { from: first.src, to: first.dest };
     const origin = Journal.of(run).requestOf(first);
     return {
-      facts: hasOtherWriter(replyChain)
+      facts: hasWrongSrc(replyChain)
         ? []
         : [phrase("replies-to-replies", { ...link, count: replyChain.length })],
       advice: phrase("advice-do-not-reply-to-replies"),
@@ -185,11 +186,11 @@ function listLoopIteration(run: Run, repetition: Repetition, failed: SendEvent):
 
 function describeRepetition(repetition: Repetition, mistake: Phrase | undefined): readonly Phrase[] {
   const { first, copies, received, comesBack } = repetition;
-  if (hasOtherWriter(copies)) return [];
+  if (hasWrongSrc(copies)) return [];
   const duration = (copies.at(-1) ?? first).at - first.at;
   const sent = phrase("sent-repeatedly", { from: first.src, to: first.dest, count: copies.length, duration });
   if (!isCirculating(repetition)) return mistake === undefined ? [sent] : [sent, mistake];
-  if (!comesBack || hasOtherWriter(received)) return [sent];
+  if (!comesBack || hasWrongSrc(received)) return [sent];
   return [sent, phrase("received-repeatedly", { node: first.src, count: received.length })];
 }
 

@@ -18,7 +18,7 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import type { CaseDraft } from "../cases/build-case.ts";
-import { abbreviateError, describeThrownError } from "../crashes/crash.ts";
+import { abbreviateLoggedError, describeThrownError } from "../crashes/thrown-error.ts";
 import { type LogEntry, listEntries, listEntriesWhileOpen } from "../logs/entries.ts";
 import { quoteRestOfError } from "../logs/logged-errors.ts";
 import { findLoggedError, type LoggedError } from "../logs/stack-trace.ts";
@@ -69,7 +69,7 @@ export function findError(
     earlier.findLast(isFromUserCode);
   const error = entry && readRuntimeError(entry);
   if (!error) return null;
-  const text = abbreviateError(error);
+  const text = abbreviateLoggedError(error);
   const thrown = describeThrownError(node, error);
   const isEarlier = entry.at < request.at;
   // Blame a message only if it arrived at the instant of the error. Otherwise, a timer may have raised the

@@ -58,12 +58,12 @@ export function explainMissingReplies(
 ): readonly Finding[] {
   const end = run.events.at(-1)?.at ?? 0;
   const { silences, skipped } = findMissingReplies(run, lateness, waiting);
-  const nodeOf = ({ node }: ClientRequest) => node;
+  const getNode = ({ node }: ClientRequest) => node;
   return [
     ...silences.flatMap((silence) =>
       buildFindings(run, "unresponsive", "warning", [explainSilence(run, silence, end)]),
     ),
-    ...buildFindingsByNode(run, "unanswered", "warning", skipped, nodeOf, (request) =>
+    ...buildFindingsByNode(run, "unanswered", "warning", skipped, getNode, (request) =>
       explainSkip(run, request),
     ),
   ];
@@ -72,28 +72,40 @@ export function explainMissingReplies(
 function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
   const { node, lastReply, first, requests } = silence;
   const lastReplyAt = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
-  const { request } = first;
-  const pattern = describeUnansweredType(run, first);
+  const typeHeadline = describeUnansweredType(run, first);
   const evidence =
     findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
     findError(run, first, lastReplyAt) ??
-    (pattern === null ? findWorkUntilEnd(run, first) : null);
-  let cause = explainUnanswered(run, request);
+    (typeHeadline === null ? findWorkUntilEnd(run, first) : null);
   const journal = Journal.of(run);
-  const count = journal.sentBetween(node, journal.arrivalPosition(request), run.events.length).length;
-  if (evidence?.fatalMessage) cause = { ...cause, cited: [evidence.fatalMessage], endsInSilence: true };
-  if (evidence === null && cause.cited === undefined) {
-    const stop = pattern === null ? explainStop(run, request) : undefined;
-    const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
-    cause = stop ?? { facts: [activity] };
+  const sentCount = journal.sentBetween(
+    node,
+    journal.arrivalPosition(first.request),
+    run.events.length,
+  ).length;
+
+  let cause = explainUnanswered(run, first.request);
+  if (evidence?.fatalMessage) {
+    cause = { ...cause, cited: [evidence.fatalMessage], endsInSilence: true };
+  } else if (evidence === null && cause.cited === undefined) {
+    // Neither the log nor the request's own calls explain the silence. Look for an earlier handler that is
+    // stuck, or else just count what the node still sent.
+    const stuckHandler = typeHeadline === null ? explainStop(run, first.request) : undefined;
+    const activity = phrase("sent-after-request", { node, type: typeOf(first.request), count: sentCount });
+    cause = stuckHandler ?? { facts: [activity] };
   }
+
   // Rule out slowness if the node sends nothing but still logs after the client's timeout.
   const onlyLogs =
-    evidence === null && count === 0 && readStderr(run, node).some((log) => log.at > first.until);
-  const symptom = { phrase: phrase("step-still-silent", { node }), at: end };
+    evidence === null && sentCount === 0 && readStderr(run, node).some((log) => log.at > first.until);
   return buildCase({
-    ...draftCase(run, first, pattern ?? describeSilence(silence), evidence, cause, symptom),
-    traits: pattern !== null || onlyLogs ? NODE_MISTAKE : evidence?.traits,
+    ...draftCase(run, first, {
+      headline: typeHeadline ?? describeSilence(silence),
+      evidence,
+      cause,
+      lastStep: { phrase: phrase("step-still-silent", { node }), at: end },
+    }),
+    traits: typeHeadline !== null || onlyLogs ? NODE_MISTAKE : evidence?.traits,
     details: evidence?.quotes ?? quoteLastStderrLines(run, node, end),
     messages: requests.slice(0, MAX_LISTED_REQUESTS).map(({ request: { id } }) => id),
   });
@@ -113,18 +125,22 @@ function describeSilence({ node, lastReply, first, requests }: Silence): Headlin
 export function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const { node, request, at, until } = skipped;
   const client = request.src;
-  const pattern = describeUnansweredType(run, skipped);
+  const typeHeadline = describeUnansweredType(run, skipped);
   const cause = explainUnanswered(run, request);
   const isQuiet = cause.cited === undefined && wasQuietWhileOpen(run, skipped);
   const evidence: Evidence | null =
     findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
     findError(run, skipped) ??
-    (pattern === null ? findWorkUntilEnd(run, skipped) : null) ??
+    (typeHeadline === null ? findWorkUntilEnd(run, skipped) : null) ??
     (isQuiet ? { facts: [phrase("logged-nothing-then", { node })] } : null);
-  const symptom = { phrase: phrase("step-gives-up", { client }), at: until };
   return buildCase({
-    ...draftCase(run, skipped, pattern ?? describeSkip(run, skipped), evidence, cause, symptom),
-    traits: pattern === null ? evidence?.traits : NODE_MISTAKE,
+    ...draftCase(run, skipped, {
+      headline: typeHeadline ?? describeSkip(run, skipped),
+      evidence,
+      cause,
+      lastStep: { phrase: phrase("step-gives-up", { client }), at: until },
+    }),
+    traits: typeHeadline === null ? evidence?.traits : NODE_MISTAKE,
     details: evidence?.quotes ?? [],
     label: phrase("label-request", { client, at: request.at }),
     messages: [request.id],
@@ -140,23 +156,27 @@ function describeSkip(run: Run, { node, request, at }: ClientRequest): HeadlineP
   return phrase("request-skipped", { node, type, client: request.src, isTypeServedLater });
 }
 
-/** Prefers a headline from `evidence`, and falls back to `missingReply`. */
-function draftCase(
-  run: Run,
-  { node, request, at }: ClientRequest,
-  missingReply: HeadlinePhrase,
-  evidence: Evidence | null,
-  cause: Cause,
-  end: Pick<Step, "phrase" | "at">,
-): CaseDraft {
-  const { headline, facts = [], replacesPattern, signature, lines } = evidence ?? {};
-  const symptom: Step = { role: "silence", ...end, node };
+interface MissingReply {
+  /** States that the reply is missing. If `evidence` has a headline, this one becomes a fact instead. */
+  readonly headline: HeadlinePhrase;
+  readonly evidence: Evidence | null;
+  readonly cause: Cause;
+  /** The story's last step, in which the client times out or the run ends. */
+  readonly lastStep: Pick<Step, "phrase" | "at">;
+}
+
+function draftCase(run: Run, { node, request, at }: ClientRequest, missing: MissingReply): CaseDraft {
+  const { evidence, cause, lastStep } = missing;
+  const facts = [...(evidence?.facts ?? [])];
+  if (evidence?.headline !== undefined) facts.push(missing.headline);
+  facts.push(...cause.facts);
+  const symptom: Step = { role: "silence", ...lastStep, node };
   return {
-    headline: headline ?? replacesPattern ?? missingReply,
-    facts: [...facts, ...(headline === undefined ? [] : [missingReply]), ...cause.facts],
+    headline: evidence?.headline ?? evidence?.replacesPattern ?? missing.headline,
+    facts,
     steps: listWitnessSteps(run, { messages: [request], cause, symptom }),
-    signature,
-    lines,
+    signature: evidence?.signature,
+    lines: evidence?.lines,
     at,
     node,
     operations: [],

@@ -16,7 +16,7 @@
 import { type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
-import { describeThrownError } from "../crashes/crash.ts";
+import { describeThrownError } from "../crashes/thrown-error.ts";
 import type { Finding } from "../finding/finding.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { listEntriesByNode, listUserExceptions } from "../logs/entries.ts";

@@ -9,6 +9,9 @@ import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 
+/** Limits a quoted message type, so that it fits into a headline. */
+const MAX_TYPE_WORDS = 3;
+
 /** Returns one finding for each mistake, however many nodes made it. */
 export function explainServiceRequests(run: Run): readonly Finding[] {
   const identify = ({ request, rpc, missingFields }: MalformedRequest) =>
@@ -30,7 +33,7 @@ function explainRequest(run: Run, malformed: MalformedRequest): FindingCase {
   const isTypeKnown = type === rpc.type;
   const headline = isTypeKnown
     ? phrase("service-request-lacks-field", { node, service, type, name })
-    : phrase("service-type-unknown", { node, service, type: firstWords(type, 3) });
+    : phrase("service-type-unknown", { node, service, type: firstWords(type, MAX_TYPE_WORDS) });
   return buildCase({
     headline,
     advice: [
@@ -44,7 +47,7 @@ function explainRequest(run: Run, malformed: MalformedRequest): FindingCase {
       phrase("detail-sent-request", { text: truncateLine(printExactJson(request.body)) }),
       phrase("detail-expected-reply", { text: truncateLine(correctRequest(malformed)) }),
     ],
-    // A service does not reply to a request of an unknown type.
+    // An unknown type explains why the node waited, because a service does not reply to such a request.
     traits: { explainsWait: !isTypeKnown },
     at: request.at,
     node,

@@ -1,4 +1,4 @@
-/** Explains a type of request that is never answered. Its handler is missing, or does not send its reply. */
+/** Recognises a request type that never gets a reply, because its handler is missing or does not reply. */
 
 import { findWorkingType, hasAnsweredOnlyInit, isUnansweredType } from "@gossip-glomers/checkers";
 import { type ClientRequest, type Run, typeOf } from "@gossip-glomers/trace";

@@ -21,8 +21,8 @@ import {
 } from "@gossip-glomers/trace";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
-import { describeCall } from "../crashes/crash.ts";
 import { findRefusedCall } from "../crashes/failed-call.ts";
+import { describeFailedCall } from "../crashes/thrown-error.ts";
 import { findUnreturnedCall, isTimeoutUnderFault } from "../evidence/timed-out-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { EventStep } from "../finding/story.ts";
@@ -71,7 +71,8 @@ export function explainFirstException(run: Run): FindingCase | undefined {
 function groupUncaughtErrors(run: Run): readonly (readonly UncaughtError[])[] {
   const errors = [...listEntriesByNode(run).values()].flat().flatMap(readUncaughtError);
   errors.sort((a, b) => a.position - b.position);
-  // One line may throw both an assertion error and another error.
+  // Group failed assertions separately, because one source line may throw both an assertion error and another
+  // error.
   return [...Map.groupBy(errors, (each) => `${identifyError(each.error)} ${isAssertion(each)}`).values()];
 }
 
@@ -134,6 +135,7 @@ function explainGroup(run: Run, occurrences: readonly UncaughtError[]): FindingC
   });
 }
 
+/** Builds the steps and source lines that show where the exception came from. */
 function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException): Partial<CaseDraft> {
   const request = findRequest(run, thrown);
   const reply = request && Journal.of(run).replyTo(request);
@@ -154,7 +156,7 @@ function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException
   const refusal = Journal.of(run).replyTo(call);
   const messages = refusal === undefined || refusal.at > at ? [call] : [call, refusal];
   return {
-    facts: [describeCall(call, null)],
+    facts: [describeFailedCall(call, null)],
     lines: call.source === undefined ? [] : [call.source],
     steps: listWitnessSteps(run, { events: [{ ...step, isWrong: true }], messages, rootCause: call }),
   };

@@ -16,7 +16,7 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import { explainHiddenChannel, explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
-import { describeFrame } from "../../crashes/crash.ts";
+import { describeFrame } from "../../crashes/thrown-error.ts";
 import type { ValueFlow } from "../../evidence/value-flow.ts";
 import { type Cause, joinCauses } from "../../finding/cause.ts";
 import { findLoggedError } from "../../logs/stack-trace.ts";
