@@ -1,10 +1,13 @@
-/** Finds Chromium for the browser tests: the one that GLOMERS_CHROMIUM names, or else one on the PATH. */
+/**
+ * Finds and launches Chromium for the browser tests. Uses GLOMERS_CHROMIUM if it is set, and otherwise
+ * searches the PATH.
+ */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from "playwright-core";
 
-/** In order of preference. The headless shell saves a third of the tests' time. */
+/** The executables to look for, best first. The headless shell makes the tests a third faster. */
 const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"];
 const MACOS_CHROME = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
 

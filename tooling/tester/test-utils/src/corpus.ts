@@ -1,4 +1,4 @@
 import { join } from "node:path";
 
-/** Runs that the real Maelstrom stored. `INDEX.md` lists the arguments of each. */
+/** The folder of runs recorded by the real Maelstrom. Its `INDEX.md` lists the arguments for each run. */
 export const MAELSTROM_RUNS: string = join(import.meta.dirname, "../corpus");

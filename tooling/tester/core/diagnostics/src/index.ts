@@ -16,6 +16,7 @@ export { applyExperiments, type Experiments, type Trial } from "./experiments/ex
 export { involvesFault } from "./finding/blame.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding/finding.ts";
 export type { FindingKind } from "./finding/kinds.ts";
+export { findLastAttempt } from "./finding/last-attempt.ts";
 export type { FaultRow, Linearization, OperationRow, Symptom } from "./finding/model-evidence.ts";
 export { renderFinding } from "./finding/render-finding.ts";
 export {
@@ -27,7 +28,7 @@ export {
   type StoryCase,
   type StoryStep,
 } from "./finding/story.ts";
-export { type FailureSubject, findLastAttempt, findSubject, isAbortedRead } from "./finding/subject.ts";
+export { type FailureSubject, findSubject, isAbortedRead } from "./finding/subject.ts";
 export { getTraits, isReasonForVerdict, isStormFinding } from "./finding/traits.ts";
 export { listThrowingLines, toLoggedError } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";

@@ -52,6 +52,6 @@ it("only the constructors of steps give words to a message", () => {
     /\bcite\(/.test(readFileSync(join(import.meta.dirname, file), "utf8")),
   );
   expect(citing.sort()).toEqual(
-    ["focus", "quoted-steps", "steps", "whole-run"].map((name) => join("steps", `${name}.ts`)),
+    ["focus", "quoted-steps", "run-events", "steps", "whole-run"].map((name) => join("steps", `${name}.ts`)),
   );
 });

@@ -63,14 +63,15 @@ export function explainLoss({ fate, carriers, cause }: LostWrite): Cause {
 
 function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate): Cause {
   const { name, request, carriers } = write;
-  const ends = { ...name, origin: request.dest, to: reading.node };
+  const route = { ...name, origin: request.dest, to: reading.node };
   const requests = [reading.request, request];
   if (fate.kind === "never-sent") {
     const reachedPeer = (message: SendEvent): boolean =>
-      message.dest !== ends.origin && Journal.of(run).arrivalPosition(message) < reading.handlerReplyPosition;
+      message.dest !== route.origin &&
+      Journal.of(run).arrivalPosition(message) < reading.handlerReplyPosition;
     const isPassedOn = carriers.isCertain && carriers.messages.some(reachedPeer);
-    return addBlockedThreads(run, ends.origin, {
-      facts: [phrase("write-never-sent", { ...ends, isPassedOn })],
+    return addBlockedThreads(run, route.origin, {
+      facts: [phrase("write-never-sent", { ...route, isPassedOn })],
       cited: requests,
     });
   }
@@ -84,7 +85,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
       return { facts: [phrase("write-ignored", { ...name, from, to: reading.node })], cited };
     }
     case "late":
-      return { facts: [phrase("write-late", { ...ends, ...message })], cited };
+      return { facts: [phrase("write-late", { ...route, ...message })], cited };
     case "lost": {
       const { attempts, isFinal } = fate;
       const loss = { from: senderOf(carrier), reason: findCommonDropReason(run, attempts) };
@@ -98,7 +99,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
               attemptCount: attempts.length,
               isFinal,
             })
-          : phrase("write-possibly-lost", { ...ends, ...loss, ...message, isOnlyAttempt });
+          : phrase("write-possibly-lost", { ...route, ...loss, ...message, isOnlyAttempt });
       // Use one signature for both phrases. Shrinking can turn a certain loss into a possible one, because
       // too few messages remain to prove which ones carry the write.
       return addBlockedThreads(run, senderOf(carrier), { facts: [fact], cited, signature: "write-lost" });

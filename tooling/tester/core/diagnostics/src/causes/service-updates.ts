@@ -183,7 +183,7 @@ export function explainForwardedRefusal(
 
 function describeMissingKey(run: Run, { node, service, type, key, request, reply }: ServiceCall): Cause {
   const fact = phrase("key-not-found", { node, service, type, key: { json: key } });
-  // The fact about a cas already names its remedy.
+  // Advise only on a read. For a cas, the fact already mentions `create_if_not_exists`.
   const needsDefault = type === "read" && !clientsExpectStateErrors(run);
   const advice = needsDefault ? phrase("advice-default-for-missing-key", { service }) : undefined;
   return { facts: [fact], cited: [request, reply], advice };

@@ -100,7 +100,9 @@ export function explainBlockedHandler(
   } else if (wait.on === "mutex") {
     // The holder is unknown, as in Rust. Cite the other threads that wait for a lock, because in a deadlock
     // one of them is the holder.
-    const others = listWaits(run, node).filter((other) => other !== fault && other.wait.on === "mutex");
+    const others = listBlockedHandlers(run, node).filter(
+      (other) => other !== fault && other.wait.on === "mutex",
+    );
     facts.push(...others.slice(0, 1).map((other) => describeWaiters(node, other)));
     lines.push(...others.map((other) => other.wait.source));
   }
@@ -142,7 +144,7 @@ export function listStuckRequests(
   );
 }
 
-export function listWaits(run: Run, node: string): readonly BlockedHandler[] {
+export function listBlockedHandlers(run: Run, node: string): readonly BlockedHandler[] {
   const faults = run.nodeFaults.filter((event) => event.node === node).map(({ fault }) => fault);
   return faults.filter((fault) => fault.fault === "blocked-handler");
 }

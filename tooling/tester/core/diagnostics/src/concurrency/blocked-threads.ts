@@ -7,13 +7,13 @@
  */
 import type { Run, ThreadWait } from "@gossip-glomers/trace";
 import { type Cause, joinCauses } from "../finding/cause.ts";
-import { describeWaiters, listStuckRequests, listWaits } from "./blocked-handler.ts";
+import { describeWaiters, listBlockedHandlers, listStuckRequests } from "./blocked-handler.ts";
 
 const BUSY_WAITS: readonly ThreadWait["on"][] = ["send", "mutex", "call"];
 
 /** Adds the node's most relevant blocked line to the cause, if the hooks reported any. */
 export function addBlockedThreads(run: Run, node: string, cause: Cause): Cause {
-  const waits = listWaits(run, node).filter(({ wait }) => wait.on !== "sleep");
+  const waits = listBlockedHandlers(run, node).filter(({ wait }) => wait.on !== "sleep");
   // Take the first match. Goroutines are listed in start order, so a stuck worker precedes the handlers that
   // wait for it.
   //

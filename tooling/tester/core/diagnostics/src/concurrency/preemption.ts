@@ -1,4 +1,6 @@
-/** Finds the preemptions of a run. The code listing shows what happened during one. */
+/**
+ * Finds the preemptions in a run, and checks whether one of them affected the handlers in a finding's story.
+ */
 import { type Nanoseconds, type Preemption, perRun, type Run } from "@gossip-glomers/trace";
 import type { Finding } from "../finding/finding.ts";
 import { getTraits } from "../finding/traits.ts";
@@ -20,25 +22,31 @@ export const listPreemptions: (run: Run) => readonly NodePreemption[] = perRun((
 );
 
 /**
- * Whether it is worth rerunning without preemption: a message of the story was handled during a pause. False
- * for a crash, data race or message storm, because those need no further explanation.
+ * Whether a rerun without preemption is worthwhile, because a message in the story was handled while another
+ * handler was preempted. Returns false for a crash, data race or message storm, which need no further
+ * explanation.
  */
 export function mayNeedPreemption(run: Run, finding: Finding): boolean {
-  return getTraits(finding).question === null && listOvertaken(run, listShown(run, finding)).length > 0;
+  return (
+    getTraits(finding).question === null && listOvertaken(run, listStoryMessageIds(run, finding)).length > 0
+  );
 }
 
-/** Returns a pause of one of the story's handlers, during which another of them ran. */
+/** Finds a preemption that paused one handler in the story while another handler in the story ran. */
 export function findShownPreemption(run: Run, finding: Finding): NodePreemption | undefined {
-  const shown = listShown(run, finding);
-  return listOvertaken(run, shown).find(({ message }) => message !== null && shown.has(message));
+  const storyIds = listStoryMessageIds(run, finding);
+  return listOvertaken(run, storyIds).find(({ message }) => message !== null && storyIds.has(message));
 }
 
-function listOvertaken(run: Run, shown: ReadonlySet<number>): readonly NodePreemption[] {
-  return listPreemptions(run).filter(({ overtakenBy }) => overtakenBy.some((id) => shown.has(id)));
+function listOvertaken(run: Run, storyIds: ReadonlySet<number>): readonly NodePreemption[] {
+  return listPreemptions(run).filter(({ overtakenBy }) => overtakenBy.some((id) => storyIds.has(id)));
 }
 
-/** Adds each operation's request, because it identifies the handler and the story may show only the reply. */
-function listShown(run: Run, { story }: Finding): ReadonlySet<number> {
+/**
+ * Lists the ids of the story's messages. Adds each operation's request, because the request identifies the
+ * handler, and the story may show only the reply.
+ */
+function listStoryMessageIds(run: Run, { story }: Finding): ReadonlySet<number> {
   const ids = story.steps.flatMap(({ message, operation = -1 }) => [
     message,
     run.operationEvents.get(operation)?.request,

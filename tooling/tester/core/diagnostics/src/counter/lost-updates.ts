@@ -1,12 +1,12 @@
 /**
- * Recognises an update of a stored counter that wiped out an earlier one. A cas notices that its key has
- * changed, but a plain write does not. There are three ways, which are tried in this order:
+ * Recognises a lost update of a counter that is stored in a service. A cas fails if its key has changed, but
+ * a plain write overwrites the change. We look for three patterns, in this order:
  *
- * 1. Two nodes race:          n0 reads 3, n2 writes 6, n0 writes 4.
- * 2. A write is overtaken:    n0 sends 22 and then 25, and the service executes 22 last.
- * 3. Two handlers race:       like 1, but within one node.
+ * 1. Two nodes race: n0 reads 3, n2 writes 6, and n0 writes 4.
+ * 2. Writes are reordered: n0 sends 22 and then 25, and the service executes 22 last.
+ * 3. Two handlers in one node race, as in the first pattern.
  *
- * ../causes/service-updates.ts words each of them. This file picks the update that did the harm.
+ * This file picks the harmful write, and ../causes/service-updates.ts describes it.
  */
 
 import { Journal, type Run } from "@gossip-glomers/trace";

@@ -1,6 +1,5 @@
 /**
- * Lists the message fields that may carry counts between nodes. Every field is a candidate, whatever its
- * name.
+ * Lists the messages between nodes. The list is cached, because several of the counter's recognisers need it.
  */
 
 import { isBetweenNodes, perRun, type Run, type SendEvent } from "@gossip-glomers/trace";

@@ -1,9 +1,9 @@
-/** The calls with which nodes store a counter's numbers in a key-value service. */
+/** Finds the service calls that store a counter's value in a key-value service. */
 import { isSameDatum } from "@gossip-glomers/checkers";
 import { perRun, type Run } from "@gossip-glomers/trace";
 import { identifyServiceKey, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
 
-/** A key that does not exist counts as 0. */
+/** Returns the number that the call read or stored. A missing key counts as 0. */
 export function getStoredNumber(call: ServiceCall | undefined): number {
   return Number(call?.value ?? 0);
 }

@@ -96,14 +96,14 @@ function explainImbalance(run: Run, balance: Balance): Cause {
     : shortfall > 0 && shortfall <= refusedSum;
   const abandoned = mayBeRefused ? findAbandonedCas(changes) : undefined;
   if (abandoned === undefined) return { ...cause(imbalance), ...citeMisstoredAdd(run, balance) };
-  const aftermath = { ...cause(imbalance), cited: listReactionToReply(run, abandoned.reply) };
-  return joinCauses(aftermath, describeRefusedCas(abandoned));
+  const withReaction = { ...cause(imbalance), cited: listReactionToReply(run, abandoned.reply) };
+  return joinCauses(withReaction, describeRefusedCas(abandoned));
 }
 
 /**
- * Cites the first add that the node did not store in full, since its two sums last agreed. Marks the last
- * update that the add's handler sent. If it sent none, a background task stores the adds, and no message is
- * to blame.
+ * Cites the first add that the node did not store in full, starting from the last time that `addedSum` and
+ * `storedSum` agreed. Blames the last update that the add's handler sent. If the handler sent none, a
+ * background task stores the adds, and no message is blamed.
  */
 function citeMisstoredAdd(run: Run, { node, changes }: Balance): Pick<Cause, "cited" | "isInternal"> {
   const adds = listAddsAt(run, node).filter(({ delta }) => delta !== 0);
@@ -111,11 +111,13 @@ function citeMisstoredAdd(run: Run, { node, changes }: Balance): Pick<Cause, "ci
   const changesByRequest = Map.groupBy(changes, ({ call }) => call.request);
   for (const add of adds.slice(findLastBalancedIndex(run, adds, stored))) {
     const exchanges = listHandlerExchanges(run, add.operation);
-    const own = exchanges.flatMap(({ request }) => changesByRequest.get(request) ?? []);
-    own.sort((a, b) => a.call.request.id - b.call.request.id);
-    if (sumDeltas(own.filter(({ call }) => call.isOk)) === add.delta) continue;
-    const decisive = own.filter((change) => change.call.isOk || change === own.at(-1));
-    const updates = decisive.map(({ call }) => call.request);
+    const handlerChanges = exchanges.flatMap(({ request }) => changesByRequest.get(request) ?? []);
+    handlerChanges.sort((a, b) => a.call.request.id - b.call.request.id);
+    if (sumDeltas(handlerChanges.filter(({ call }) => call.isOk)) === add.delta) continue;
+    const shownChanges = handlerChanges.filter(
+      (change) => change.call.isOk || change === handlerChanges.at(-1),
+    );
+    const updates = shownChanges.map(({ call }) => call.request);
     return { cited: [add.request, ...updates], isInternal: updates.length === 0 };
   }
   return { cited: stored.slice(-1).map(({ call }) => call.request), isInternal: true };

@@ -1,6 +1,4 @@
-/**
- * Describes a wrong counter read. A proposed cause must account for both the sign and the size of the error.
- */
+/** Defines the wrong read that the counter's recognisers explain, and measures its error. */
 
 import type { Operation, Run } from "@gossip-glomers/trace";
 import type { Reading } from "../causes/lost-write.ts";

@@ -46,6 +46,9 @@ interface Handler {
   readonly end: TracePosition;
 }
 
+/**
+ * The data and key of a client's operation. We use them to recognise the messages sent for that operation.
+ */
 interface OperationData {
   readonly data: Datum;
   readonly key: string | undefined;
@@ -127,6 +130,7 @@ export function findOnlyInput(run: Run, sent: SendEvent): SendEvent | undefined 
   return otherInputs.length === 0 ? input?.message : undefined;
 }
 
+/** Lists the exchanges that one node started for the operation, by the rules at the top of this file. */
 function listOwnExchanges(
   run: Run,
   handler: Handler,

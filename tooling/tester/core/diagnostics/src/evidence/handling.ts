@@ -70,11 +70,11 @@ export function mayHaveUnknownReplier(
   const journal = Journal.of(run);
   const listSent = (src: string) =>
     journal.sentBetween(src, journal.arrivalPosition(request), handlerReplyPosition);
-  const naming = [
+  const withClientAddress = [
     ...listSent(request.src),
     ...listSent(node).filter((message) => mentions(message, request.src)),
   ];
-  return naming.some(
+  return withClientAddress.some(
     (message) =>
       isNode(message.dest) &&
       message.dest !== node &&

@@ -1,6 +1,6 @@
 /**
- * Detects that nodes share data without sending messages, as front ends for a store outside the test do.
- * The absence of a message then says nothing about what a node knew.
+ * Detects a *hidden channel*: nodes share data without sending messages, for example through a database
+ * outside the test. A missing message then does not prove that a node lacked a value.
  */
 import { perRun, type Run } from "@gossip-glomers/trace";
 import { listReadValues } from "./operation-values.ts";
@@ -14,14 +14,14 @@ export interface RemoteValueRead {
 /**
  * Returns the first read of a value that clients had sent only to other nodes.
  *
- * A faulty node may return such a value by chance. So a 0 does not count, because it is a common default. And
- * nothing counts if any read returned a value that no client had written.
+ * A faulty node may return such a value by chance. So we ignore 0, which is a common default. We also return
+ * null if any read returned a value that no client had written.
  */
 export function findRemoteValueRead(run: Run): RemoteValueRead | null {
   return getSearchResult(run).read;
 }
 
-/** Every case of a finding asks, so search only once. */
+/** Cached, because every case of a finding needs the result. */
 const getSearchResult = perRun((run) => ({ read: searchReads(run) }));
 
 function searchReads(run: Run): RemoteValueRead | null {

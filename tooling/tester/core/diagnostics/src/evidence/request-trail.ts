@@ -7,7 +7,6 @@
  */
 
 import {
-  clientRequests,
   findOutcome,
   isClient,
   isService,
@@ -18,14 +17,12 @@ import {
   type SendEvent,
   senderOf,
   type TracePosition,
-  typeOf,
 } from "@gossip-glomers/trace";
-import { printKey } from "./service-calls.ts";
 
 /** A message sent longer than this after the node's last input is attributed to a timer. */
 const MAX_REACTION_NS: Nanoseconds = 5e7;
 
-/** Enough for a read, a cas and one earlier call. */
+/** How many calls `listLastExchanges` returns. This is enough for a read, a cas and one earlier call. */
 const MAX_SHOWN_CALLS = 3;
 
 /**
@@ -43,6 +40,7 @@ export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): re
   const journal = Journal.of(run);
   const node = request.dest;
   const calls = new Set<SendEvent>();
+  // When the node received its latest input. Null if that input was unrelated to `request`.
   let ownInputAt: Nanoseconds | null = null;
   for (const event of run.events.slice(journal.arrivalPosition(request), journal.positionAt(until + 1))) {
     const input = event.kind === "recv" ? run.messages.get(event.id) : undefined;
@@ -72,17 +70,17 @@ export function listLastExchanges(run: Run, calls: readonly SendEvent[]): readon
  */
 export function attributeCalls(run: Run, node: string): ReadonlyMap<SendEvent, SendEvent> {
   const journal = Journal.of(run);
-  const owners = new Map<SendEvent, SendEvent>();
+  const requestByCall = new Map<SendEvent, SendEvent>();
   for (const call of journal.sentBy(node)) {
     const input = isClient(call.dest) ? undefined : findPrecedingInput(run, node, journal.sendPosition(call));
     if (input === undefined) continue;
     const earlierCall = journal.requestOf(input);
-    const owner = earlierCall === undefined ? input : owners.get(earlierCall);
-    if (owner === undefined || !journal.isRequest(owner)) continue;
-    const { reply } = findOutcome(run, owner);
-    if (reply === undefined || call.id < reply.id) owners.set(call, owner);
+    const trigger = earlierCall === undefined ? input : requestByCall.get(earlierCall);
+    if (trigger === undefined || !journal.isRequest(trigger)) continue;
+    const { reply } = findOutcome(run, trigger);
+    if (reply === undefined || call.id < reply.id) requestByCall.set(call, trigger);
   }
-  return owners;
+  return requestByCall;
 }
 
 /** Lists how a node reacted to a reply: its next call, and its answer to the client. */
@@ -93,51 +91,6 @@ export function listReactionToReply(run: Run, reply: SendEvent): readonly SendEv
   const lastInput = call === undefined ? reply : journal.replyTo(call);
   const sent = lastInput === undefined ? [] : listSentBeforeNextInput(run, lastInput);
   const answer = sent.find(({ dest }) => isClient(dest));
-  return [call, call && lastInput, answer].filter((message) => message !== undefined);
-}
-
-/** Returns a key that stays the same across a retry loop's iterations, even if the values change. */
-export function identifyCall(call: SendEvent): string {
-  return `${call.dest} ${typeOf(call)} ${printKey(call)}`;
-}
-
-/**
- * Finds a call that the node was still retrying for `request` in the second half of the client's wait.
- * Prefers a refused call.
- *
- * If the node sleeps before a retry, we cannot trace the retry to its request. So we count similar calls, and
- * treat them as retries if there are more than other requests can explain. We assume that an answered request
- * may have made any number of calls, and that an unanswered request made as many as `request` did.
- */
-export function findRepeatedCall(
-  run: Run,
-  request: SendEvent,
-  calls: readonly SendEvent[],
-  until: Nanoseconds,
-): SendEvent | undefined {
-  if (calls.length === 0) return undefined;
-  const halfTime = (request.at + until) / 2;
-  const others = clientRequests(run).filter(({ node, at }) => node === request.dest && at <= until);
-  const owners = attributeCalls(run, request.dest);
-  const started = new Set(owners.values());
-  // Also count older requests that have no traced call. The node may have queued them, so their first call
-  // can come at any time.
-  const hangingCount = others.filter(
-    (other) => other.reply === undefined && (other.at > halfTime || !started.has(other.request)),
-  ).length;
-  const servesPeer = (call: SendEvent) => !isClient((owners.get(call) ?? request).src);
-  const ownCalls = new Set(calls);
-  const mayServeOther = ({ id }: SendEvent) =>
-    others.some(({ request, reply }) => reply !== undefined && request.id < id && id < reply.id);
-  const lateCalls = Journal.of(run)
-    .sentDuring(request.dest, halfTime, until)
-    .filter((call) => ownCalls.has(call) || !(servesPeer(call) || mayServeOther(call)));
-  const copiesByKind = Map.groupBy(lateCalls, identifyCall);
-  const ownByKind = Map.groupBy(calls, identifyCall);
-  const repeated = calls.filter((call) => {
-    const copyCount = copiesByKind.get(identifyCall(call))?.length ?? 0;
-    const ownCount = ownByKind.get(identifyCall(call))?.length ?? 0;
-    return copyCount > 1 && (call.at > halfTime || copyCount > hangingCount * ownCount);
-  });
-  return repeated.findLast((call) => findOutcome(run, call).kind === "refused") ?? repeated.at(-1);
+  const callReply = call === undefined ? undefined : lastInput;
+  return [call, callReply, answer].filter((message) => message !== undefined);
 }

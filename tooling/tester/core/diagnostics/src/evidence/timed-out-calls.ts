@@ -29,15 +29,17 @@ export function findUnreturnedCall(run: Run, log: LogEvent): SendEvent | undefin
  */
 export function isTimeoutUnderFault(run: Run, log: LogEvent): boolean {
   const journal = Journal.of(run);
-  const isHindered = (message: SendEvent | undefined): boolean => {
+  const isLostOrDelayed = (message: SendEvent | undefined): boolean => {
     const disturbance = message && findDisturbance(run, message);
     return disturbance !== undefined && disturbance.kind !== "repeated";
   };
-  const hindered = listUnreturnedCalls(run, log).find(
-    (call) => isHindered(call) || isHindered(journal.replyTo(call)),
+  const affectedCall = listUnreturnedCalls(run, log).find(
+    (call) => isLostOrDelayed(call) || isLostOrDelayed(journal.replyTo(call)),
   );
-  if (hindered === undefined) return false;
-  return !journal.sentBy(log.node).some((call) => typeOf(call) === typeOf(hindered) && isIgnored(run, call));
+  if (affectedCall === undefined) return false;
+  return !journal
+    .sentBy(log.node)
+    .some((call) => typeOf(call) === typeOf(affectedCall) && isIgnored(run, call));
 }
 
 function listUnreturnedCalls(run: Run, { node, at, thrown }: LogEvent): readonly SendEvent[] {
@@ -50,6 +52,7 @@ function listUnreturnedCalls(run: Run, { node, at, thrown }: LogEvent): readonly
     .filter((call) => !hasReturned(findOutcome(run, call, at)));
 }
 
+/** Returns the first call if all the calls were sent from the same source line. */
 export function pickIfSameSourceLine([first, ...others]: readonly SendEvent[]): SendEvent | undefined {
   const isSameLine = ({ source }: SendEvent) => isSameLocation(source, first?.source);
   return others.every(isSameLine) ? first : undefined;

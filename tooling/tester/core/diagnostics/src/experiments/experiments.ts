@@ -43,6 +43,7 @@ export type Experiments = {
   readonly withMuting?: Trial;
 };
 
+/** The faults whose only effect is to drop messages. */
 const LOSING_FAULTS: ReadonlySet<FaultName> = new Set(["partition", "one-way", "loss"]);
 
 /**
@@ -60,16 +61,19 @@ export function applyExperiments(
   const others = findings.slice(1).map((other) => {
     const hasRecurred = other.severity === "error" && experiments.reproduced?.includes(other.kind);
     return hasRecurred && blamesFault(run, other.story)
-      ? clearFaults(run, other, phrase("fails-without-faults"))
+      ? noteFaultsIrrelevant(run, other, phrase("fails-without-faults"))
       : other;
   });
   const { withMuting } = experiments;
   const settled =
     withMuting === undefined ? others : settleDisagreement(run, others, withMuting === "passed");
-  return [applyFaultlessTrial(run, first, experiments), ...settled];
+  return [applyFaultFreeTrial(run, first, experiments), ...settled];
 }
 
-/** Names the paused line too, if the story shows both handlers. The report then needs no smaller run. */
+/**
+ * Adds a note that the run passes without preemption. If the story shows both handlers, also names the
+ * preempted line, so that the report does not need a shrunk run.
+ */
 function blamePreemption(run: Run, finding: Finding): Finding {
   const result = phrase("passes-without-preemption");
   const pause = findShownPreemption(run, finding);
@@ -80,7 +84,7 @@ function blamePreemption(run: Run, finding: Finding): Finding {
   return addQuotes({ ...finding, story: { ...finding.story, failedAt } }, [overtaken, result]);
 }
 
-function applyFaultlessTrial(run: Run, finding: Finding, experiments: Experiments): Finding {
+function applyFaultFreeTrial(run: Run, finding: Finding, experiments: Experiments): Finding {
   const { withoutFaults, reproduced = [finding.kind], needed, unofficial } = experiments;
   switch (withoutFaults) {
     case null:
@@ -101,7 +105,8 @@ function applyFaultlessTrial(run: Run, finding: Finding, experiments: Experiment
       // A rerun without a verdict does not clear the faults, so keep the explanation.
       return addQuotes(finding, [phrase("undecided-without-faults")]);
     case "failed":
-      if (reproduced.includes(finding.kind)) return clearFaults(run, finding, phrase("fails-without-faults"));
+      if (reproduced.includes(finding.kind))
+        return noteFaultsIrrelevant(run, finding, phrase("fails-without-faults"));
       return addQuotes(finding, [phrase("fails-otherwise-without-faults")]);
   }
 }
@@ -114,21 +119,21 @@ function applyFaultlessTrial(run: Run, finding: Finding, experiments: Experiment
 function wouldMislead(finding: Finding, needed: readonly FaultName[]): boolean {
   if (finding.story.steps.some(({ isContradicted }) => isContradicted)) return false;
   const isWrongResult = getTraits(finding).question === null;
-  const onlyLose = needed.length > 0 && needed.every((fault) => LOSING_FAULTS.has(fault));
+  const needsOnlyLoss = needed.length > 0 && needed.every((fault) => LOSING_FAULTS.has(fault));
   const showsLoss = finding.story.steps.some(({ role }) => role === "lost");
-  return isWrongResult && hasProvenCause(finding) && onlyLose && !showsLoss;
+  return isWrongResult && hasProvenCause(finding) && needsOnlyLoss && !showsLoss;
 }
 
 /**
  * Adds a note that the faults did not cause the failure. The note is placed more prominently if the user is
  * likely to suspect the faults.
  */
-function clearFaults(run: Run, finding: Finding, result: Phrase): Finding {
+function noteFaultsIrrelevant(run: Run, finding: Finding, result: Phrase): Finding {
   // Keep the diagnosis of an uncaught error. Even if a fault triggered the error, the node should have caught
   // it.
-  const isNodesMistake = finding.story.failedAt !== undefined;
-  if (blamesFault(run, finding.story) && !isNodesMistake)
-    return leadCauseWith(withdrawDiagnosis(finding), result);
+  const isUncaughtError = finding.story.failedAt !== undefined;
+  if (blamesFault(run, finding.story) && !isUncaughtError)
+    return prependToCause(withdrawDiagnosis(finding), result);
   const isBadOutput = getTraits(finding).question === "bad-output";
   return isBadOutput ? addDetails(finding, [result]) : addQuotes(finding, [result]);
 }
@@ -154,7 +159,7 @@ function addQuotes(finding: Finding, added: readonly Phrase[]): Finding {
   };
 }
 
-function leadCauseWith(finding: Finding, lead: Phrase): Finding {
+function prependToCause(finding: Finding, lead: Phrase): Finding {
   const { story, phrases } = finding;
   // If the run also fails without faults, replace the old explanation, because it blames a fault. The summary
   // still describes the fault's effects.

@@ -1,4 +1,4 @@
-/** Inspects or withdraws a finding's diagnosis, when more evidence arrives after it was built. */
+/** Checks whether a finding blames an injected fault, and removes its diagnosis if a rerun disproves that. */
 import { findFate, listOutages, type Run } from "@gossip-glomers/trace";
 import { isAdvice, type Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";

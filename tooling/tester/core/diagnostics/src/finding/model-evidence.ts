@@ -1,6 +1,11 @@
+/**
+ * Defines the extra fields of a finding about a violated model or invariant. They are stored and printed by
+ * `--json`, so their names cannot change.
+ */
 import type { Nanoseconds } from "@gossip-glomers/trace";
 import type { StepRole } from "./story.ts";
 
+/** How a history violates its model or invariant. It omits everything that varies between runs of one bug. */
 export type Symptom =
   /** A violated property, as named by the invariant. */
   | { readonly type: "property"; readonly name: string }
@@ -14,6 +19,10 @@ export type Symptom =
       readonly error: string | null;
     };
 
+/**
+ * The longest order of operations that the model accepts, followed by the *blocked* operation: the first one
+ * that cannot be linearized. Reports draw it as a table with one row per operation or fault.
+ */
 export type Linearization = {
   /** The printed key, or null if the model has no keys. */
   readonly key: string | null;

@@ -1,3 +1,4 @@
+/** Decides whether a finding explains why a failure happened, or only shows its symptom. */
 import type { Finding } from "./finding.ts";
 import type { FindingKind } from "./kinds.ts";
 import { getTraits } from "./traits.ts";
@@ -7,8 +8,10 @@ import { getTraits } from "./traits.ts";
  */
 export function hasProvenCause(finding: Finding): boolean {
   const { kind, signature, story } = finding;
-  if (getTraits(finding).question !== null || story.failedAt !== undefined) return true;
-  if (story.steps.some(({ isRootCause, isWrong }) => isRootCause === true && isWrong !== true)) return true;
+  const isBasicProblem = getTraits(finding).question !== null;
+  const namesSourceLine = story.failedAt !== undefined;
+  const blamesOtherStep = story.steps.some(({ isRootCause, isWrong }) => isRootCause && !isWrong);
+  if (isBasicProblem || namesSourceLine || blamesOtherStep) return true;
   // The node's error reply states the cause.
   if (kind === "echo-refused") return true;
   return namesCause(kind, signature);

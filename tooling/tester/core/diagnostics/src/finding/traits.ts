@@ -20,7 +20,7 @@ export const BASIC_PROBLEMS = [
 type BasicProblem = (typeof BASIC_PROBLEMS)[number];
 
 export interface FindingTraits {
-  /** Which of the `BASIC_PROBLEMS` this finding reports, if any. */
+  /** Which of the `BASIC_PROBLEMS` this finding reports, if any. Stored findings use this field name. */
   readonly question: BasicProblem | null;
   /**
    * Which other failures this finding may have caused. Each level includes the previous levels.

@@ -81,7 +81,8 @@ function replaceSymptomsByPattern(run: Run, findings: readonly Finding[]): reado
 }
 
 /**
- * Runs two checks that Maelstrom lacks: polls must start at the right record, and must eventually catch up.
+ * Explains two checks that Maelstrom lacks: polls must start at the right record, and must eventually catch
+ * up.
  */
 function explainUncheckedPolls(kafka: KafkaAnalysis): readonly Finding[] {
   const unseen = explainUnseenAtEnd(kafka);

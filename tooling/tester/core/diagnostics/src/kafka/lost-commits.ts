@@ -32,6 +32,7 @@ import type { CommitDelay } from "../wording/phrases/kafka.ts";
  */
 const MAX_COMMIT_DELAY_NS: Nanoseconds = 10e9;
 
+/** A commit, and a *listing* (a `list_committed_offsets` exchange) that should have included it. */
 interface LostCommit {
   readonly commit: AcknowledgedExchange;
   readonly listing: AcknowledgedExchange;
@@ -71,25 +72,30 @@ function findLostCommits(run: Run, key: string, isDue: IsDue): readonly LostComm
   const commits = (groupExchangesByKey(run).get(key) ?? []).filter(({ type }) => type === "commit_offsets");
   const commitsByOffset = Map.groupBy(commits, ({ offset }) => offset);
   const acknowledged = commits.filter(isAcknowledged).sort((a, b) => a.reply.id - b.reply.id);
-  // The commits that were acknowledged before the current listing began. No later commit can be due.
-  const lowestFirst: AcknowledgedExchange[] = [];
-  const countUpTo = (offset: number) => countBefore(lowestFirst, (commit) => commit.offset ?? 0, offset + 1);
+  // The commits that were acknowledged before the current listing began, sorted by offset. No later commit can
+  // be due.
+  const earlierCommits: AcknowledgedExchange[] = [];
+  const countUpTo = (offset: number) =>
+    countBefore(earlierCommits, (commit) => commit.offset ?? 0, offset + 1);
   const lost: LostCommit[] = [];
   for (const listing of listAcknowledged(run, "list_committed_offsets", key)) {
     const earlierCount = countBefore(acknowledged, ({ reply }) => reply.id, listing.request.id);
-    for (const commit of acknowledged.slice(lowestFirst.length, earlierCount))
-      lowestFirst.splice(countUpTo(commit.offset ?? 0), 0, commit);
-    const sources = (commitsByOffset.get(listing.offset) ?? []).filter(
+    for (const commit of acknowledged.slice(earlierCommits.length, earlierCount)) {
+      earlierCommits.splice(countUpTo(commit.offset ?? 0), 0, commit);
+    }
+
+    // The listed offset may come from any of these commits. A higher commit is lost only if it superseded all
+    // of them.
+    const commitsOfListedOffset = (commitsByOffset.get(listing.offset) ?? []).filter(
       ({ request }) => request.id < listing.reply.id,
     );
-    const higher = lowestFirst.slice(listing.offset === null ? 0 : countUpTo(listing.offset));
-    const lowest = higher.find(
-      (commit) =>
-        listsLessThan(listing, commit) &&
-        isDue(commit, listing) &&
-        sources.every((source) => supersedes(commit, source)),
-    );
-    if (lowest !== undefined) lost.push({ commit: lowest, listing });
+    const isLost = (commit: AcknowledgedExchange) =>
+      listsLessThan(listing, commit) &&
+      isDue(commit, listing) &&
+      commitsOfListedOffset.every((listed) => supersedes(commit, listed));
+    const higherCommits = earlierCommits.slice(listing.offset === null ? 0 : countUpTo(listing.offset));
+    const lowestLost = higherCommits.find(isLost);
+    if (lowestLost !== undefined) lost.push({ commit: lowestLost, listing });
   }
   return lost;
 }
@@ -111,8 +117,8 @@ function wasAcknowledgedAtSameNodeBefore(
 }
 
 /**
- * Returns nothing if the commit is lost, which means that the node still omits it long afterwards. Otherwise
- * the trace shows only that this listing omitted it.
+ * Returns the headline's `delay` param if the commit may only be delayed. Returns no params if the commit is
+ * certainly lost: no later listing includes it, and the node was still asked after `MAX_COMMIT_DELAY_NS`.
  */
 function findDelay(run: Run, { commit, listing }: LostCommit): { delay?: CommitDelay } {
   const listings = listAcknowledged(run, "list_committed_offsets", listing.key).filter(

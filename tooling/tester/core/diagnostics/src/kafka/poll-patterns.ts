@@ -135,8 +135,8 @@ function explainSwappedPairs(
       return undefined;
     }
     // A pair such as [3,3] matches a send in either order, so it does not prove a swap.
-    const isAlsoRightAsItIs = findSend(pair.poll.key, pair.value)?.offset === pair.offset;
-    if (!isAlsoRightAsItIs) examples.push({ ...pair, send });
+    const alsoMatchesUnswapped = findSend(pair.poll.key, pair.value)?.offset === pair.offset;
+    if (!alsoMatchesUnswapped) examples.push({ ...pair, send });
   }
   const [first] = examples;
   if (first === undefined || countRecords(examples) < MIN_EXAMPLES) return undefined;
@@ -154,7 +154,7 @@ function sharesOffset(run: Run, send: AcknowledgedExchange): boolean {
   );
 }
 
-/** Every polled offset differs by the same amount from the one that the send returned. */
+/** Detects that every polled offset differs by the same amount from the offset that the send returned. */
 function explainShiftedOffsets(
   run: Run,
   pairs: readonly PolledPair[],

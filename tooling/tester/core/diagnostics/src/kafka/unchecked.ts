@@ -3,6 +3,7 @@ import type { KafkaAnalysis } from "@gossip-glomers/checkers";
 import { type Finding, plainFinding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 
+/** Warns if records could not be checked, because no poll succeeded or the history lacks the final polls. */
 export function explainBlindSpot({ blindSpot, unseen }: KafkaAnalysis): readonly Finding[] {
   if (blindSpot === "no-poll")
     return [plainFinding("nothing-polled", "warning", { headline: phrase("no-poll-succeeded") })];
@@ -12,6 +13,7 @@ export function explainBlindSpot({ blindSpot, unseen }: KafkaAnalysis): readonly
   return [plainFinding("unseen", "warning", { headline, because: [phrase("advice-add-history-txt")] })];
 }
 
+/** Warns that the checker treated polls that skipped ahead or went back as consumer rebalances. */
 export function explainAllowedJumps({ allowed }: KafkaAnalysis): readonly Finding[] {
   const count = (allowed.get("poll-skip")?.length ?? 0) + (allowed.get("nonmonotonic-poll")?.length ?? 0);
   if (count === 0) return [];

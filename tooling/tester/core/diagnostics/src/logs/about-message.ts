@@ -39,16 +39,16 @@ const MAX_DELAY_NS: Nanoseconds = 1e8;
 /**
  * Returns `ownQuotes` plus the log lines that relate to the story.
  *
- * @param stated the story's sentences. Log lines quoted in these sentences are not added again.
+ * @param sentences the story's sentences. Log lines quoted in these sentences are not added again.
  */
 export function addLogQuotes(
   run: Run,
   { waiting }: FailureSubject,
   steps: readonly Step[],
-  stated: readonly Phrase[],
+  sentences: readonly Phrase[],
   ownQuotes: readonly Quote[],
 ): readonly Quote[] {
-  const quotes = [...ownQuotes, ...quoteLogAbout(run, steps, [...stated, ...ownQuotes])];
+  const quotes = [...ownQuotes, ...quoteLogAbout(run, steps, [...sentences, ...ownQuotes])];
   const [first, ...repeats] = waiting === undefined ? [] : findMostRepeated(run, waiting);
   if (first === undefined || repeats.length === 0) return quotes;
   const line = truncateLine(first.line);
@@ -60,8 +60,8 @@ export function addLogQuotes(
 
 /**
  * Groups the log lines that differ only in numbers, and returns the largest group. Skips errors, because
- * logged-errors.ts counts those for the whole run. Also skips a line that always follows a peer's own
- * message, such as a heartbeat, because it is about that message.
+ * logged-errors.ts counts those for the whole run. Also skips a line that always follows a request from a
+ * peer, such as a heartbeat, because that line is about the peer's request.
  */
 function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[] {
   const entries = listEntriesWhileOpen(run, request).filter(
@@ -76,21 +76,25 @@ function followsPeerRequest(run: Run, { node, position }: LogEntry): boolean {
   const journal = Journal.of(run);
   const last = findPrecedingInput(run, node, position);
   if (last === undefined) return false;
-  // Several messages may have arrived at that instant.
+  // Check every message that arrived at the same instant as `last`.
   const start = journal.positionAt(journal.timeAt(journal.arrivalPosition(last)));
   const inputs = journal.deliveriesBetween(node, start, position);
   return inputs.some(({ message }) => isBetweenNodes(message) && !journal.isReply(message));
 }
 
-function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase[]): readonly Quote[] {
+/**
+ * Quotes the first error logged about the blamed step, or else the last line about it. Skips what `sentences`
+ * already quote.
+ */
+function quoteLogAbout(run: Run, steps: readonly Step[], sentences: readonly Phrase[]): readonly Quote[] {
   const entries = findEntries(run, steps);
   for (const entry of entries) {
     const counted = findCountedError(run, entry);
     if (counted === null) continue;
-    if (isQuotedIn(stated, counted.error)) return [];
+    if (isQuotedIn(sentences, counted.error)) return [];
     return [{ ...counted.sentence, repeats: "log" }, ...quoteSourceLine(counted.error)];
   }
-  const quoted = stated.flatMap((fact) => (fact.id === "detail-stderr" ? fact.params.at : []));
+  const quoted = sentences.flatMap((fact) => (fact.id === "detail-stderr" ? fact.params.at : []));
   return quoteLogs(
     entries
       .slice(-1)
@@ -104,19 +108,19 @@ function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase
  * earlier inputs instead. The bug may be in the handler of any of those inputs.
  */
 function findEntries(run: Run, steps: readonly Step[]): readonly LogEntry[] {
-  const marked = steps.find(({ isRootCause }) => isRootCause);
-  if (marked === undefined) return [];
+  const rootCause = steps.find(({ isRootCause }) => isRootCause);
+  if (rootCause === undefined) return [];
   const getMessage = ({ message }: Step) => (message === undefined ? undefined : run.messages.get(message));
-  const markedMessage = getMessage(marked);
-  if (markedMessage !== undefined && !isClient(markedMessage.dest))
-    return listEntriesAbout(run, markedMessage);
+  const blamedMessage = getMessage(rootCause);
+  if (blamedMessage !== undefined && !isClient(blamedMessage.dest))
+    return listEntriesAbout(run, blamedMessage);
 
-  const earlier = steps.slice(0, steps.indexOf(marked)).flatMap((step) => getMessage(step) ?? []);
-  const isSilent = marked.role === "silence";
-  for (const message of earlier.filter(({ dest }) => dest === marked.node).toReversed()) {
+  const earlier = steps.slice(0, steps.indexOf(rootCause)).flatMap((step) => getMessage(step) ?? []);
+  const isSilent = rootCause.role === "silence";
+  for (const message of earlier.filter(({ dest }) => dest === rootCause.node).toReversed()) {
     if (isClient(message.src) && !isSilent) continue;
     const entries = listEntriesAbout(run, message).filter(
-      (entry) => isSilent || names(entry, typeOf(message)) || findCountedError(run, entry) !== null,
+      (entry) => isSilent || containsWord(entry, typeOf(message)) || findCountedError(run, entry) !== null,
     );
     if (entries.length > 0) return entries;
   }
@@ -136,17 +140,13 @@ function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
   );
   // In real time, the node may receive its next input before it logs this message. So also accept a later
   // line that names the message's type and sender.
-  const isNamed = (entry: LogEntry) => names(entry, typeOf(message)) && names(entry, message.src);
+  const isNamed = (entry: LogEntry) =>
+    containsWord(entry, typeOf(message)) && containsWord(entry, message.src);
   const named = following.find(isNamed);
   return named === undefined || immediate.includes(named) ? immediate : [named];
 }
 
-function names({ line }: LogEntry, word: string): boolean {
-  return (
-    word !== "" &&
-    line
-      .slice(0, MAX_SEARCHED_CHARS)
-      .split(/[^\w-]+/)
-      .includes(word)
-  );
+function containsWord({ line }: LogEntry, word: string): boolean {
+  const words = line.slice(0, MAX_SEARCHED_CHARS).split(/[^\w-]+/);
+  return word !== "" && words.includes(word);
 }

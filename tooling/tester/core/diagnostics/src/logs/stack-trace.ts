@@ -121,12 +121,12 @@ export function findTraces(lines: readonly string[]): readonly Trace[] {
   const traces: Trace[] = [];
   for (const [index, start] of starts.entries()) {
     const limit = Math.min(starts[index + 1] ?? lines.length, start + MAX_TRACE_LINES);
-    const own = omitBacktraces(lines.slice(start, limit));
-    const parsed = parseLastTrace(own);
+    const traceLines = omitBacktraces(lines.slice(start, limit));
+    const parsed = parseLastTrace(traceLines);
     if (parsed === undefined) continue;
-    const from = Math.max(findAnnouncement(lines, start, parsed.message), traces.at(-1)?.end ?? 0);
+    const from = Math.max(findIntroduction(lines, start, parsed.message), traces.at(-1)?.end ?? 0);
     const end = start + Math.max(parsed.index, ...parsed.frames.flatMap(({ indexes }) => indexes)) + 1;
-    traces.push({ error: toLoggedError(parsed, own), from, start, end });
+    traces.push({ error: toLoggedError(parsed, traceLines), from, start, end });
   }
   return traces;
 }
@@ -136,10 +136,10 @@ export function findTraces(lines: readonly string[]): readonly Trace[] {
  * frames are unreadable without their error.
  */
 export function sliceAtWholeTrace(stderr: readonly string[], start: number): readonly string[] {
-  const isWritten = (line: string) => line.trim() !== "";
-  const earlier = stderr.slice(Math.max(start - MAX_TRACE_LINES, 0), start).filter(isWritten);
+  const isNonblank = (line: string) => line.trim() !== "";
+  const earlier = stderr.slice(Math.max(start - MAX_TRACE_LINES, 0), start).filter(isNonblank);
   const tail = stderr.slice(start);
-  const traces = findTraces([...earlier, ...tail.slice(0, MAX_TRACE_LINES).filter(isWritten)]);
+  const traces = findTraces([...earlier, ...tail.slice(0, MAX_TRACE_LINES).filter(isNonblank)]);
   const cut = traces.find((trace) => trace.start < earlier.length && earlier.length < trace.end);
   return cut === undefined ? tail : [...earlier.slice(cut.start), ...tail];
 }
@@ -169,7 +169,7 @@ function findTraceStart(lines: readonly string[], index: number, lastStart: numb
  * Finds the log line that introduces a stack trace. Looks just above the trace for the error type, as in the
  * `throw` line that Node prints. Falls back to the line directly above.
  */
-function findAnnouncement(lines: readonly string[], start: number, message: string): number {
+function findIntroduction(lines: readonly string[], start: number, message: string): number {
   const [type] = /\b\w+(Error|Exception)\b/.exec(message) ?? [];
   for (let index = start - NODE_PREAMBLE_LINES; index < start; index++) {
     if (type !== undefined && lines[index]?.includes(type)) return index;

@@ -1,10 +1,10 @@
-/** Reads and quotes a node's log, which often has the error behind a crash or a missing reply. */
+/** Reads and quotes a node's stderr, which often contains the error behind a crash or a missing reply. */
 import { type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/trace";
 import { removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { isPlainText, listEntries } from "./entries.ts";
 
-/** Enough for an error and what led to it. The run's store has the whole log. */
+/** This many lines are enough to show an error and its context. The stored run contains the whole log. */
 const MAX_QUOTED_LINES = 5;
 
 /** Returns a node's stderr. Strips colour codes, because they would break error detection. */

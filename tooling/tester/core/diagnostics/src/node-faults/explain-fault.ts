@@ -59,19 +59,8 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
       if (isJsonLog(fault.line)) return explainLogLine(run, event, fault.line);
       return explainInvalidEnvelope(run, event, fault.line, fault.reason);
     }
-    case "unknown-address": {
-      const isSender = isSource(fault.address, fault.line);
-      const address = quoteStart(fault.address, MAX_ADDRESS_WORDS);
-      return {
-        ...showLine(run, event, fault.line),
-        headline: phrase(isSender ? "source-unknown" : "destination-unknown", { node, address }),
-        facts: precedesInitReply(run, event) ? [phrase("sent-before-init", { node })] : [],
-        advice: [
-          isSender ? phrase("advice-own-address") : adviseOnDestination(fault.address, fault.line),
-          MUTED,
-        ],
-      };
-    }
+    case "unknown-address":
+      return explainUnknownAddress(run, event, fault.address, fault.line);
     case "late-reply":
       return explainLateReply(run, event, fault);
     case "broken-invariant":
@@ -108,11 +97,24 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
   }
 }
 
+function explainUnknownAddress(run: Run, event: NodeFaultEvent, address: string, line: string): CaseDraft {
+  const { node } = event;
+  const isSender = isSource(address, line);
+  const id = isSender ? "source-unknown" : "destination-unknown";
+  const remedy = isSender ? phrase("advice-own-address") : adviseOnDestination(address, line);
+  return {
+    ...showLine(run, event, line),
+    headline: phrase(id, { node, address: quoteStart(address, MAX_ADDRESS_WORDS) }),
+    facts: precedesInitReply(run, event) ? [phrase("sent-before-init", { node })] : [],
+    advice: [remedy, MUTED],
+  };
+}
+
 function explainPrintedInput(run: Run, event: NodeFaultEvent, { line, input }: PrintedInput): CaseDraft {
   const { node, at } = event;
   const messages = input === undefined ? [] : [input];
   const step = drawPrint(run, event, line);
-  // Unlike a line that sent a message to a wrong address, this line is the mistake itself.
+  // Link the step to the source line that printed the input, because that line is the bug.
   const visit = step.source && { ...step.source, node, by: at };
   return {
     headline: phrase("input-printed", { node }),

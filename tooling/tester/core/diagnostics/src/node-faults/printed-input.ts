@@ -1,10 +1,11 @@
 /**
- * Recognises that a node printed its input to stdout. The network takes such a line for a message from the
- * client, and delivers it again. So the fault that is recorded is only a consequence:
+ * Recognises a node that printed an incoming message to stdout. The network treats that line as a new message
+ * from the client, and delivers it again. The host therefore records only a consequence: an unknown address,
+ * or a late reply.
  *
  *     c0 → n0   init
- *     c0 → n0   init      (printed by n0; an unknown source, once c0 has left)
- *     n0 → c0   init_ok   (the second one; a late reply, once c0 has left)
+ *     c0 → n0   init      printed by n0. If c0 has disconnected, this is an `unknown-address` fault.
+ *     n0 → c0   init_ok   the second reply. If c0 has disconnected, this is a `late-reply` fault.
  */
 import { readQuotedMessage } from "@gossip-glomers/checkers";
 import {
@@ -41,7 +42,10 @@ function findRepeatedInput(run: Run, node: string, line: string): PrintedInput |
   return input !== undefined || body.type === "init" ? { line, input } : undefined;
 }
 
-/** A client sends `init` once. Maelstrom's journal does not say who wrote a second copy, but only the node can. */
+/**
+ * Finds a second `init` in a Maelstrom run. The journal does not record who wrote it, but a client sends
+ * `init` only once, so the node must have printed it.
+ */
 function findRepeatedInit(run: Run, node: string, client: string): PrintedInput | undefined {
   if (run.isReconstructed !== true) return undefined;
   const inits = listInputs(run, node).filter(

@@ -46,7 +46,8 @@ export function diagnoseOverload(facts: LoadFacts): readonly Phrase[] {
   }
   if (saturation === null || valid === false) return [];
   if (listFindings().some((finding) => getTraits(finding).explainsWait)) return [];
-  // Slow nodes and a slow machine look the same in a trace.
+  // Slow nodes and a slow machine look the same in a trace, so without a load measurement the advice names
+  // both.
   return [
     saturation,
     phrase(machineLoad === null ? "advice-slow-nodes-or-machine" : "advice-lower-rate-or-profile"),

@@ -76,7 +76,7 @@ export interface Propagation {
   readonly delays: readonly Phrase[];
 }
 
-/** Through a hub, every node is at most two hops away. So only longer paths are worth a mention. */
+/** Only paths with at least this many hops are reported, because even a star topology needs two. */
 const MIN_HOPS_TO_REPORT = 3;
 
 /** Waits below this fraction of the value's latency are too small to report. */

@@ -85,19 +85,16 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
   if (explanation.facts.length > 0) return explanation;
   const { error = null } = completion;
   const hasTimedOut = isTimeout(run, completion);
-  // Other tools record an error in any form, and it may be the client's own, such as a refused connection.
+  // Quote the recorded error verbatim. Other tools record errors in any format, and the error may come from
+  // the client itself, such as a refused connection.
   if (error !== null && !hasTimedOut)
     return { ...explanation, facts: [phrase("recorded-error", { error: historyValue(error) })] };
-  const hasNoReply = completion.type === "info" || hasTimedOut;
   const node = nameReceiver(run, completion);
-  return {
-    ...explanation,
-    facts: [
-      hasNoReply
-        ? phrase("sent-no-reply", { node, isLate: mayBeAnsweredLate(run, completion) })
-        : phrase("failed-without-reason", { node }),
-    ],
-  };
+  const hasNoReply = completion.type === "info" || hasTimedOut;
+  const fact = hasNoReply
+    ? phrase("sent-no-reply", { node, isLate: mayBeAnsweredLate(run, completion) })
+    : phrase("failed-without-reason", { node });
+  return { ...explanation, facts: [fact] };
 }
 
 /** Falls back to "The node" if the run has no trace. */
@@ -138,9 +135,9 @@ export function findFailureReason(run: Run, completion: Operation): CauseWithSte
 }
 
 /**
- * Whether a similar request got no reply although all its calls returned. The unanswered call then proves
- * nothing. A request counts only if it made the same type of call, because it may otherwise be queued behind
- * `hanging`.
+ * Whether another request of the same type timed out although all its calls returned. If so, the unanswered
+ * call is probably not why `hanging` got no reply. The other request must have made the same type of call,
+ * because otherwise it may just be queued behind `hanging`.
  */
 export function hangsEvenIfCallsReturn(run: Run, hanging: SendEvent, { facts }: UnansweredCall): boolean {
   const isSimilarCall = (call: SendEvent): boolean =>

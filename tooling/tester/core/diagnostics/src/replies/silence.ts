@@ -23,13 +23,8 @@ import {
   senderOf,
   typeOf,
 } from "@gossip-glomers/trace";
-import {
-  attributeCalls,
-  findRepeatedCall,
-  identifyCall,
-  listLastExchanges,
-  traceCalls,
-} from "../evidence/request-trail.ts";
+import { attributeCalls, listLastExchanges, traceCalls } from "../evidence/request-trail.ts";
+import { findRepeatedCall, identifyCall } from "../evidence/retries.ts";
 import type { Cause } from "../finding/cause.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { describeUnansweredCall, hangsEvenIfCallsReturn } from "./failed-operation.ts";
@@ -49,20 +44,31 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   if (calls.some(({ at }) => at > (request.at + until) / 2))
     return { facts: [], cited: listLastExchanges(run, calls) };
 
-  const open = calls.findLast(
+  const pending = calls.findLast(
     (call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, until)),
   );
-  if (open !== undefined) {
-    const outcome = findOutcome(run, open, until);
-    const call = describeUnansweredCall(open, outcome);
+  if (pending !== undefined) {
+    const outcome = findOutcome(run, pending, until);
+    const call = describeUnansweredCall(pending, outcome);
     if (hangsEvenIfCallsReturn(run, request, call)) return { facts: [] };
     return { ...call, endsInSilence: outcome.kind === "unanswered" };
   }
 
-  const arrivals = calls
+  return explainSilenceAfterReply(run, request, calls, until);
+}
+
+/** Explains a node that stopped working on `request`, although none of its calls was still pending. */
+function explainSilenceAfterReply(
+  run: Run,
+  request: SendEvent,
+  calls: readonly SendEvent[],
+  until: Nanoseconds,
+): Cause {
+  const journal = Journal.of(run);
+  const replies = calls
     .flatMap((call) => journal.replyTo(call) ?? [])
     .filter(({ id }) => run.deliveries.has(id));
-  const last = arrivals.sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b)).at(-1);
+  const last = replies.sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b)).at(-1);
   const call = last && journal.requestOf(last);
   if (last === undefined || call === undefined) return { facts: [] };
   const cited = [...listLastExchanges(run, calls), last];
@@ -75,10 +81,10 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const fact = phrase("silent-after-reply", {
     ...describeCall(call),
     isRefused: typeOf(last) === "error",
-    request: isLastSignOfWork(run, last, until) ? typeOf(request) : null,
+    request: hasStoppedWorkAfter(run, last, until) ? typeOf(request) : null,
   });
   return {
-    facts: [fact, ...describeEqualSilences(run, last)],
+    facts: [fact, ...noteAllRepliesIgnored(run, last)],
     cited,
     endsInSilence: true,
   };
@@ -93,7 +99,7 @@ function describeCall(call: SendEvent) {
  * outgoing message with a separate, newer input. If all can be paired, we assume that none was for the
  * request.
  */
-function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boolean {
+function hasStoppedWorkAfter(run: Run, input: SendEvent, until: Nanoseconds): boolean {
   const journal = Journal.of(run);
   const start = journal.arrivalPosition(input) + 1;
   const end = journal.positionAt(until + 1);
@@ -107,7 +113,7 @@ function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boole
  * Adds a note if the nodes ignored every reply from the callee. In that case, the program probably never
  * reads replies at all, whatever their type.
  */
-function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
+function noteAllRepliesIgnored(run: Run, reply: SendEvent): readonly Phrase[] {
   const journal = Journal.of(run);
   const replies = journal
     .sentBy(senderOf(reply))
@@ -124,26 +130,20 @@ function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
 function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], last: SendEvent): Cause {
   const journal = Journal.of(run);
   const isSame = (call: SendEvent) => identifyCall(call) === identifyCall(last);
-  const round = calls.slice(0, calls.findIndex(isSame) + 1);
-  const first = round.at(-1) ?? last;
-  const owners = attributeCalls(run, request.dest);
+  const iteration = calls.slice(0, calls.findIndex(isSame) + 1);
+  const first = iteration.at(-1) ?? last;
+  const requestByCall = attributeCalls(run, request.dest);
   const copies = journal
     .sentBy(request.dest)
-    .filter((call) => call.id >= first.id && isSame(call) && (owners.get(call) ?? request) === request);
-  const cited = listLastExchanges(run, round);
+    .filter(
+      (call) => call.id >= first.id && isSame(call) && (requestByCall.get(call) ?? request) === request,
+    );
+  const cited = listLastExchanges(run, iteration);
   if (copies.length < 2) return { facts: [], cited };
   // The count may include calls made for other unanswered requests. If a node sleeps before a call, we cannot
   // tell which client request caused the call.
-  const untraced = copies.findLast((call) => !owners.has(call));
-  const mayIncludeOthers =
-    untraced !== undefined &&
-    clientRequests(run).some(
-      (other) =>
-        other.node === request.dest &&
-        other.request !== request &&
-        other.reply === undefined &&
-        other.at <= untraced.at,
-    );
+  const untraced = copies.findLast((call) => !requestByCall.has(call));
+  const mayIncludeOthers = untraced !== undefined && hasOtherUnansweredRequest(run, request, untraced.at);
   const replies = copies.flatMap((call) => journal.replyTo(call) ?? []);
   const codes = new Set(
     replies.map((reply) => (typeOf(reply) === "error" ? bodyField(reply, "code") : null)),
@@ -160,6 +160,13 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
   return { facts: [fact], cited, endsInSilence: cited.every(({ id }) => run.deliveries.has(id)) };
 }
 
+/** Whether another client request had been sent to the same node by time `at`, and never got a reply. */
+function hasOtherUnansweredRequest(run: Run, request: SendEvent, at: Nanoseconds): boolean {
+  return clientRequests(run)
+    .filter((other) => other.node === request.dest && other.request !== request)
+    .some((other) => other.reply === undefined && other.at <= at);
+}
+
 /**
  * Explains why a node ignored `request` and never replied again. Looks at the last message that the node
  * received before going silent. If the handler for that message is stuck in an RPC, we blame the RPC.
@@ -167,20 +174,22 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
 export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const journal = Journal.of(run);
   const inputs = journal.deliveriesTo(request.dest).map(({ message }) => message);
-  const lastAnswered = inputs.findLastIndex((input) => findOutcome(run, input).reply !== undefined);
-  const index = inputs.findIndex((input, each) => each > lastAnswered && journal.isRequest(input));
-  const last = inputs[index - 1];
-  if (last === undefined || index > inputs.indexOf(request)) return undefined;
+  const lastAnsweredIndex = inputs.findLastIndex((input) => findOutcome(run, input).reply !== undefined);
+  const firstIgnoredIndex = inputs.findIndex(
+    (input, index) => index > lastAnsweredIndex && journal.isRequest(input),
+  );
+  const last = inputs[firstIgnoredIndex - 1];
+  if (last === undefined || firstIgnoredIndex > inputs.indexOf(request)) return undefined;
   const calls = traceCalls(run, last, request.at);
-  const open = calls.findLast((call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call)));
-  if (open === undefined) return undefined;
-  const wait = describeUnansweredCall(open, findOutcome(run, open));
+  const pending = calls.findLast((call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call)));
+  if (pending === undefined) return undefined;
+  const wait = describeUnansweredCall(pending, findOutcome(run, pending));
   return {
     facts: [
       phrase("answered-nothing-after", { node: last.dest, from: senderOf(last), type: typeOf(last) }),
       ...wait.facts,
     ],
-    cited: [inputs[index] ?? request, ...wait.cited, last],
+    cited: [inputs[firstIgnoredIndex] ?? request, ...wait.cited, last],
     endsInSilence: true,
   };
 }

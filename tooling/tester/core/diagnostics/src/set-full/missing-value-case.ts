@@ -101,9 +101,9 @@ function describeNesting({ lackingNodes, readsAt, value }: MissingValue): Headli
 
 function classifyAbsence(missing: MissingValue): Absence {
   const { flow, dissemination, origin, lackingNodes } = missing;
-  const forgetful = lackingNodes.filter((node) => findLastReadWith(missing, node) !== undefined);
-  if (forgetful.length === lackingNodes.length) return "forgotten";
-  if (forgetful.length > 0) return "partly-forgotten";
+  const nodesThatForgot = lackingNodes.filter((node) => findLastReadWith(missing, node) !== undefined);
+  if (nodesThatForgot.length === lackingNodes.length) return "forgotten";
+  if (nodesThatForgot.length > 0) return "partly-forgotten";
 
   const delivered = dissemination.messages.filter(({ id }) => flow.run.deliveries.has(id));
   const receivers = [origin, ...delivered.map(({ dest }) => dest)];

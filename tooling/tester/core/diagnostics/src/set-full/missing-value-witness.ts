@@ -25,6 +25,7 @@ interface ShownReads {
   readonly with: SetRead | null | undefined;
 }
 
+/** Lists the operations to draw: the add, and the reads without and with the element. */
 export function listSetOperations(
   run: Run,
   { element, add }: ElementTimeline,
@@ -37,8 +38,8 @@ export function listSetOperations(
     request: node === undefined ? {} : { gives: [node] },
   };
   const operations = [addition];
-  if (reads.without) operations.push(describeRead(run, reads.without, element, false));
-  if (reads.with) operations.push(describeRead(run, reads.with, element, true));
+  if (reads.without) operations.push(describeRead(run, reads.without, element, "missing"));
+  if (reads.with) operations.push(describeRead(run, reads.with, element, "present"));
   return operations;
 }
 
@@ -54,13 +55,14 @@ export function chooseReads(
   readsWithout: readonly SetRead[],
 ): ShownReads {
   const { flow, origin } = missing;
-  const proof = add.completion?.type === "ok" ? undefined : lastPresent;
-  if (read !== undefined) return { without: undefined, with: findLastReadWith(missing, node) ?? proof };
-  const findReadAt = (reader: string) =>
-    readsWithout.find(({ completion }) => findAskedNode(flow.run, completion) === reader);
+  const proofOfAdd = add.completion?.type === "ok" ? undefined : lastPresent;
+  if (read !== undefined) return { without: undefined, with: findLastReadWith(missing, node) ?? proofOfAdd };
   const receivers = [rootCause, ...messages, ...cited.toReversed()].flatMap((message) => message?.dest ?? []);
-  const without = [...receivers, origin].map(findReadAt).find((found) => found !== undefined);
-  return { without: without ?? readsWithout[0], with: proof };
+  for (const reader of [...receivers, origin]) {
+    const without = readsWithout.find(({ completion }) => findAskedNode(flow.run, completion) === reader);
+    if (without !== undefined) return { without, with: proofOfAdd };
+  }
+  return { without: readsWithout[0], with: proofOfAdd };
 }
 
 export function buildMissingValueWitness(
@@ -70,16 +72,18 @@ export function buildMissingValueWitness(
 ): Witness {
   const { flow, value } = missing;
   const { read, omission, messages = [], suspects = [] } = cause;
-  const drops: WitnessOperation[] = [];
+  const causeReads: WitnessOperation[] = [];
   if (read !== undefined) {
-    const drop = describeRead(flow.run, read, value, false);
-    drops.push(
-      cause.faultSteps === undefined ? { ...drop, reply: { ...drop.reply, isRootCause: true } } : drop,
+    const wrongRead = describeRead(flow.run, read, value, "missing");
+    // Blame the read, unless a kill explains the loss.
+    const isBlamed = cause.faultSteps === undefined;
+    causeReads.push(
+      isBlamed ? { ...wrongRead, reply: { ...wrongRead.reply, isRootCause: true } } : wrongRead,
     );
   }
   // Omit the cited read requests, because the step for each reply already names the client.
   const cited = (cause.cited ?? []).filter(
-    ({ id }) => !missing.lackingNodes.some((node) => isReadAt(missing, node, id)),
+    ({ id }) => !missing.lackingNodes.some((node) => isReadRequestAt(missing, node, id)),
   );
   const route = listRoute(missing, cause.node);
   function viewMessage(message: SendEvent): MessageView {
@@ -88,7 +92,7 @@ export function buildMissingValueWitness(
     return describeCarrier(missing, message);
   }
   return {
-    operations: [...drops, ...operations],
+    operations: [...causeReads, ...operations],
     cause: { ...cause, cited },
     rootCause: cause.rootCause,
     messages: [...messages, ...route, ...suspects, ...listContext(missing, cause, operations)],
@@ -106,22 +110,20 @@ function listContext(
   operations: readonly WitnessOperation[],
 ): readonly SendEvent[] {
   const { run, nodes } = missing.flow;
-  if (rootCause === undefined || (run.deliveries.has(rootCause.id) && !endsInSilence))
-    return nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? [...missing.arrivals.values()] : [];
-  const reply = findMistakableReply(run, rootCause);
-  const replies = reply === undefined ? [] : [reply];
-  const senders = [...cited, ...messages]
-    .filter(({ id }) => run.drops.has(id))
-    .map((message) => senderOf(message));
-  const readers = operations.flatMap(({ operation }) => findAskedNode(run, operation) ?? []);
-  const shownNodes =
-    nodes.length <= MAX_NODES_FOR_ALL_ROUTES
-      ? [...senders, ...replies.map((message) => senderOf(message)), ...readers]
-      : [];
-  return [...replies, ...shownNodes.flatMap((node) => listRoute(missing, node))];
+  const isSmallCluster = nodes.length <= MAX_NODES_FOR_ALL_ROUTES;
+  const blamesLossOrSilence = rootCause !== undefined && (!run.deliveries.has(rootCause.id) || endsInSilence);
+  if (!blamesLossOrSilence) return isSmallCluster ? [...missing.arrivals.values()] : [];
+
+  const mistakableReply = findMistakableReply(run, rootCause);
+  const replies = mistakableReply === undefined ? [] : [mistakableReply];
+  if (!isSmallCluster) return replies;
+  const lost = [...cited, ...messages].filter(({ id }) => run.drops.has(id));
+  const senders = [...lost, ...replies].map((message) => senderOf(message));
+  const askedNodes = operations.flatMap(({ operation }) => findAskedNode(run, operation) ?? []);
+  return [...replies, ...[...senders, ...askedNodes].flatMap((node) => listRoute(missing, node))];
 }
 
-function isReadAt({ readsAt }: MissingValue, node: string, id: number): boolean {
+function isReadRequestAt({ readsAt }: MissingValue, node: string, id: number): boolean {
   return readsAt(node).some(({ request }) => request.id === id);
 }
 
@@ -129,11 +131,11 @@ function describeRead(
   run: Run,
   { completion }: SetRead,
   element: Datum,
-  isPresent: boolean,
+  presence: "present" | "missing",
 ): WitnessOperation {
   const node = findAskedNode(run, completion);
   const nodes = node === undefined ? [] : [node];
-  const reply = isPresent ? { gives: nodes } : { takes: nodes, isWrong: true };
+  const reply = presence === "present" ? { gives: nodes } : { takes: nodes, isWrong: true };
   return { operation: completion, focus: { on: "element", element }, request: null, reply };
 }
 

@@ -5,20 +5,22 @@
  * If nothing succeeded at all, no single handler is to blame. One finding then covers all types, and also
  * shows the last exchange between the nodes.
  */
+
 import { isAskedAgain, readAskedType, type StatsAnalysis, type Tally } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/trace";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
 import { listOperationMessageIds } from "../evidence/operations.ts";
+import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import { explainFailedOperation } from "../replies/failed-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { foundNodeDown, listFailures, listKillsByTest } from "./expected-failures.ts";
 import { findLateFailure } from "./late-failure.ts";
 import { explainStall } from "./stalled-cluster.ts";
 
-/** @param isUndecided - whether this checker's verdict is unknown because the types succeeded in the final phase */
+/** @param isUndecided - whether the verdict is unknown because the types succeeded only in the final phase */
 export function explainStats(
   run: Run,
   { neverOk }: StatsAnalysis,
@@ -47,9 +49,9 @@ function explainNeverOk(
   severity: Finding["severity"],
   isUndecided = false,
 ): readonly Finding[] {
-  const firsts = tallies.flatMap(({ first }) => first ?? []);
-  const types = new Set(firsts.map(({ f }) => f));
-  const isBeforeFinalPhase = isUndecided || isServedOnlyInFinalPhase(run, firsts);
+  const firstFailures = tallies.flatMap(({ first }) => first ?? []);
+  const types = new Set(firstFailures.map(({ f }) => f));
+  const isBeforeFinalPhase = isUndecided || isServedOnlyInFinalPhase(run, firstFailures);
   const failures = listFailures(run).filter(({ f, final }) => types.has(f) && !(isBeforeFinalPhase && final));
   const [first] = failures;
   if (first === undefined) return [];
@@ -57,32 +59,21 @@ function explainNeverOk(
   const example = late?.failure ?? first;
   const explanation = explainFailedOperation(run, example);
   const exchange = late?.exchange ?? [];
+  // If the example has no cause of its own, check whether the whole cluster stalled after a lost message.
   const hasCause =
     explanation.lines !== undefined || explanation.steps.some(({ isRootCause }) => isRootCause);
   const stall = exchange.length === 0 || hasCause ? undefined : explainStall(run, example);
 
   const type = example.f;
-  const node = run.operationEvents.get(example.index)?.node;
   const isOneType = tallies.length === 1;
-  const request = { type, ...(node !== undefined && { node }) };
-  const introduction =
-    example === first
-      ? phrase("first-to-fail", { ...request, ...(isOneType && { isTypeInHeadline: true }) })
-      : phrase("still-failing", { ...request, at: example.time });
-  const facts = [introduction, ...explanation.facts, ...(stall?.facts ?? [])];
-  if (isUndecided) facts.unshift(phrase("served-only-at-end", { type }));
-
   const attempts = failures.filter(({ f }) => f === type);
-  const wasKilled = listKillsByTest(run).length > 0 && foundNodeDown(run, example);
-  const downCount = attempts.filter((attempt) => foundNodeDown(run, attempt)).length;
-  // Say how many attempts found the node down. "n0 was down" describes only one attempt, but readers could
-  // assume that it explains every failure.
-  if (wasKilled && attempts.length > 1)
-    facts.push(phrase("attempts-found-node-down", { name: type, count: downCount }));
-  const wasMostlyDown = wasKilled && downCount > attempts.length / 2;
+  const downtime = describeDowntime(run, example, attempts);
+  const facts: Phrase[] = isUndecided ? [phrase("served-only-at-end", { type })] : [];
+  facts.push(introduceExample(run, example, { isFirst: example === first, isOneType }));
+  facts.push(...explanation.facts, ...(stall?.facts ?? []), ...downtime.facts);
 
   // Also cite each type's first failure, because triage uses it to find another finding with the same cause.
-  const operations = [...new Set([example, ...firsts].map(({ index }) => index))];
+  const operations = [...new Set([example, ...firstFailures].map(({ index }) => index))];
   const exchangeSteps = listWitnessSteps(run, { cause: stall, messages: exchange });
   return buildFindings(run, "never-ok", severity, [
     buildCase({
@@ -94,9 +85,9 @@ function explainNeverOk(
         ...(isBeforeFinalPhase && { isBeforeFinalPhase }),
       }),
       facts,
-      advice: wasMostlyDown ? RESTART_SOONER : explanation.advice,
+      advice: downtime.advice ?? explanation.advice,
       steps: [...explanation.steps, ...exchangeSteps],
-      // The choice of example must not make two runs look like different failures.
+      // Use a fixed signature, so that two runs with different examples count as the same failure.
       signature: "first-to-fail",
       at: first.time,
       operations,
@@ -109,13 +100,38 @@ function explainNeverOk(
  * Whether the final phase has a success that the tallies exclude. The finding must then describe only the
  * earlier requests.
  *
- * @param firsts - the first failure of each type that the finding covers
+ * @param firstFailures - the first failure of each type that the finding covers
  */
-function isServedOnlyInFinalPhase(run: Run, firsts: readonly Operation[]): boolean {
-  if (firsts.some(({ final }) => final === true)) return false;
+function isServedOnlyInFinalPhase(run: Run, firstFailures: readonly Operation[]): boolean {
+  if (firstFailures.some(({ final }) => final === true)) return false;
   return run.history.some((op) => {
     if (op.final !== true || op.type !== "ok") return false;
     const type = isAskedAgain(op) ? readAskedType(op) : op.f;
-    return firsts.some(({ f }) => f === type);
+    return firstFailures.some(({ f }) => f === type);
   });
+}
+
+function introduceExample(
+  run: Run,
+  { f: type, index, time }: Operation,
+  { isFirst, isOneType }: { readonly isFirst: boolean; readonly isOneType: boolean },
+): Phrase {
+  const node = run.operationEvents.get(index)?.node;
+  const request = { type, ...(node !== undefined && { node }) };
+  if (!isFirst) return phrase("still-failing", { ...request, at: time });
+  return phrase("first-to-fail", { ...request, ...(isOneType && { isTypeInHeadline: true }) });
+}
+
+/**
+ * If `example` failed because the test had killed its node, says how many attempts found a node down. "n0 was
+ * down" describes only one attempt, but readers could assume that it explains every failure.
+ */
+function describeDowntime(run: Run, example: Operation, attempts: readonly Operation[]): Cause {
+  if (listKillsByTest(run).length === 0 || !foundNodeDown(run, example)) return { facts: [] };
+  const count = attempts.filter((attempt) => foundNodeDown(run, attempt)).length;
+  const wasMostlyDown = count > attempts.length / 2;
+  return {
+    facts: attempts.length > 1 ? [phrase("attempts-found-node-down", { name: example.f, count })] : [],
+    advice: wasMostlyDown ? RESTART_SOONER : undefined,
+  };
 }

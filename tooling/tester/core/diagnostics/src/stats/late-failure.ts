@@ -1,6 +1,6 @@
 /**
- * Picks a failure that start-up cannot explain. A correct node may refuse requests until the cluster is ready,
- * so a failure before the run's first success shows nothing wrong.
+ * Picks the failed operation to show as an example. A correct node may refuse requests while the cluster
+ * starts, so a failure before the run's first success proves nothing. In that case, we pick a later failure.
  */
 import {
   exchangeOf,
@@ -26,7 +26,8 @@ export function findLateFailure(run: Run, failures: readonly Operation[]): LateF
   // Without the messages, we cannot tell which failures a correct node would also have.
   if (first === undefined || exchangeOf(run, first.index).request === undefined) return undefined;
   if (firstSuccess !== undefined && firstSuccess.index < first.index) return undefined;
-  // The run ends before a slow node answers its last request, so only an early one shows the late reply.
+  // Keep the first failure if its reply may just have been late. A later request would not show that, because
+  // the run ends before a slow node answers it.
   const hasTimedOut = run.operationEvents.get(first.index)?.reply === undefined;
   if (hasTimedOut && mayBeAnsweredLate(run, first)) return undefined;
 
@@ -35,11 +36,14 @@ export function findLateFailure(run: Run, failures: readonly Operation[]): LateF
   if (last === undefined) return undefined;
   if (firstSuccess !== undefined) return { failure: last, exchange: [] };
 
-  // Prefer the node that began the exchange, because it was the last to try to make progress.
-  const [opening] = listLastExchange(run, last);
-  const followsOpening = ({ index, time }: Operation): boolean =>
-    opening !== undefined && time >= opening.at && run.operationEvents.get(index)?.node === opening.src;
-  const failure = failures.filter(followsOpening).findLast(isUnexpected) ?? last;
+  // No operation ever succeeded. Prefer a failure at the node that began the last exchange between nodes,
+  // because that node was the last to try to make progress.
+  const [firstMessage] = listLastExchange(run, last);
+  const isLaterAtSender = ({ index, time }: Operation): boolean =>
+    firstMessage !== undefined &&
+    time >= firstMessage.at &&
+    run.operationEvents.get(index)?.node === firstMessage.src;
+  const failure = failures.filter(isLaterAtSender).findLast(isUnexpected) ?? last;
   return { failure, exchange: listLastExchange(run, failure) };
 }
 

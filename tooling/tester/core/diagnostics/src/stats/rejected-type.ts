@@ -41,7 +41,7 @@ const MAX_ERROR_WORDS = 7;
 /** Under contention, a correct database may abort almost every transaction. */
 const TXN_CONFLICT = 30;
 
-/** A follower may serve reads, and refuse these updates. */
+/** The check for a single node skips these types, because a correct follower may refuse all of them. */
 const LEADER_TYPES: ReadonlySet<string> = new Set(["write", "cas", "txn"]);
 
 /**
@@ -67,8 +67,8 @@ export function explainRejectedTypes(run: Run): readonly Finding[] {
     .map(({ request }): Exchange => ({ request, reply: findOutcome(run, request).reply }));
   const findings = explainExchanges(run, exchanges, null);
   if (findings.length > 0) return findings;
-  const servedByAll = exchanges.filter(({ request }) => !LEADER_TYPES.has(typeOf(request)));
-  const byNode = [...Map.groupBy(servedByAll, ({ request }) => request.dest)];
+  const nonLeaderExchanges = exchanges.filter(({ request }) => !LEADER_TYPES.has(typeOf(request)));
+  const byNode = [...Map.groupBy(nonLeaderExchanges, ({ request }) => request.dest)];
   return byNode.flatMap(([node, nodeExchanges]) => explainExchanges(run, nodeExchanges, node));
 }
 
@@ -97,7 +97,8 @@ function explainType(
   node: string | null,
 ): readonly Finding[] {
   const byCode = [...Map.groupBy(exchanges, readErrorCode)].filter(([code]) => code !== null);
-  // A new client polls no keys, which succeeds even on a node that cannot read its logs.
+  // Ignore polls without keys. A new client sends those, and they succeed even on a node that cannot read its
+  // logs.
   const informative = exchanges.filter(({ request }) => type !== "poll" || listKeys(request).length > 0);
   const isDominant = ({ length }: readonly Exchange[]) =>
     length >= MIN_ERRORS && length >= informative.length * MIN_ERROR_SHARE;
@@ -105,6 +106,7 @@ function explainType(
   const [first] = rejected;
   const last = rejected.at(-1);
   if (code === null || first === undefined || last?.reply === undefined) return [];
+  // These two errors are mistakes even if `mayBeCorrect` accepts their code.
   const isMissingKey = code === KEY_DOES_NOT_EXIST && MULTI_KEY_TYPES.has(type);
   const refusesFirstCommit = !hasFaults(run) && rejected.some(({ request }) => isFirstCommit(run, request));
   if (!isMissingKey && !refusesFirstCommit && mayBeCorrect(run, last.reply)) return [];
@@ -135,7 +137,10 @@ function mayBeCorrect(run: Run, reply: SendEvent): boolean {
   return hasFaults(run) && !hasRejectionCode(reply);
 }
 
-/** A node may refuse a commit that advances nothing. A key's first commit advances it, unless the offset is 0. */
+/**
+ * Whether the request is the first commit for each of its keys, with a nonzero offset. A correct node may
+ * refuse a commit that does not advance the offset, but such a first commit always advances it.
+ */
 function isFirstCommit(run: Run, request: SendEvent): boolean {
   if (typeOf(request) !== "commit_offsets") return false;
   return listKeys(request).every((key) => {

@@ -21,7 +21,8 @@ export function explainStall(run: Run, failure: Operation): Cause | undefined {
   const last = messages.at(-1);
   const lost = messages.findLast(({ id }) => run.drops.has(id));
   if (last === undefined || lost === undefined) return undefined;
-  // Nodes that still sent messages after the fault, or that had no time to, have not stalled.
+  // The cluster has not stalled if a node sent a message after the fault ended, or if the operation failed
+  // before then.
   const healedAt = Math.max(...listFaultsOnMessage(run, lost).map(({ to }) => to));
   if (healedAt <= last.at || healedAt >= failure.time) return undefined;
   const reason = run.drops.get(lost.id)?.reason ?? null;

@@ -26,7 +26,8 @@ import { ValueFlow } from "../evidence/value-flow.ts";
 import type { Step } from "../finding/story.ts";
 import type { FailureSubject } from "../finding/subject.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
-import { classifyOutcome, findStepMessage, listStepMessages } from "./arrange.ts";
+import { classifyOutcome } from "./annotate.ts";
+import { findStepMessage, listStepMessages } from "./arrange.ts";
 
 /**
  * Limits the search time. An HTML report may explain 100 failures, and a node may have received 100,000
@@ -34,6 +35,7 @@ import { classifyOutcome, findStepMessage, listStepMessages } from "./arrange.ts
  */
 const MAX_SEARCHED_INPUTS = 500;
 
+/** A point in one node's execution. */
 interface Moment {
   readonly node: string;
   readonly position: TracePosition;
@@ -64,11 +66,11 @@ export function* walkCausalPast(
   const wrong = steps.find(({ isWrong }) => isWrong);
   if (wrong?.node !== undefined) {
     const reply = findStepMessage(run, wrong);
-    queue.unshift(
-      reply !== undefined && senderOf(reply) === wrong.node
-        ? toMoment(reply)
-        : { node: wrong.node, position: journal.positionAt(waiting?.at ?? wrong.at) },
-    );
+    const isSentByWrongNode = reply !== undefined && senderOf(reply) === wrong.node;
+    const position = isSentByWrongNode
+      ? journal.sendPosition(reply)
+      : journal.positionAt(waiting?.at ?? wrong.at);
+    queue.unshift({ node: wrong.node, position });
   }
 
   const writes = listWrites(run, steps);

@@ -16,7 +16,10 @@ import { hasShortBody } from "../wording/body-excerpt.ts";
 import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { appendDeliveryOutcome } from "./quoted-steps.ts";
 
-/** `c1 gives 5 to n0`, or `c2 reads from n1: 5 is missing`. The node is null in a history without a trace. */
+/**
+ * Returns a phrase such as `c1 sends value 5 to n0`, or `c2 reads from n1: value 5 is missing`. In a history
+ * without a trace, the phrase names no node.
+ */
 export function describeElement(run: Run, operation: Operation, element: Datum): Phrase | undefined {
   const { f, type, index, value } = operation;
   const node = run.operationEvents.get(index)?.node ?? null;

@@ -69,6 +69,7 @@ export function foldRepeats(events: readonly Foldable[], maxSteps: number): read
   const messages = distinct.filter(({ first }) => first.series !== null && !first.isInput);
   const groups = [...Map.groupBy(messages, ({ epoch, first }) => `${epoch} ${first.series}`).values()];
   const unsplit = groups.map((folds) => ({ folds, isSteady: false }));
+  // First fold only within runs of equal payloads. If that is not enough, fold across payload changes too.
   for (const stretches of [groups.flatMap(splitAtChanges), unsplit]) {
     for (const limit of STEP_LIMITS) {
       const folds = foldStretches(distinct, stretches, limit);
@@ -123,16 +124,17 @@ function foldStretches(
   stretches: readonly Stretch[],
   limit: number,
 ): readonly Fold[] {
-  const replacements = new Map<Fold, Fold | null>();
+  // Maps each changed fold to the folds that replace it: one if it absorbed others, and none if it is hidden.
+  const replacements = new Map<Fold, readonly Fold[]>();
   for (const { folds: stretch, isSteady } of stretches) {
     // If `isSteady`, fold all the messages into one step. Otherwise the last message keeps a separate step,
-    // and the preceding step counts the hidden messages.
-    const [kept, ...hidden] =
-      Number.isFinite(limit) && isSteady ? stretch : stretch.slice(Math.max(limit - 2, 0), -1);
+    // and the preceding step counts the hidden messages. Those two steps count towards the limit.
+    const foldsAll = Number.isFinite(limit) && isSteady;
+    const [kept, ...hidden] = foldsAll ? stretch : stretch.slice(Math.max(limit - 2, 0), -1);
     if (kept === undefined) continue;
     const absorbed = hidden.flatMap(({ first, repeats }) => [first, ...repeats]);
-    replacements.set(kept, { ...kept, repeats: [...kept.repeats, ...absorbed] });
-    for (const fold of hidden) replacements.set(fold, null);
+    replacements.set(kept, [{ ...kept, repeats: [...kept.repeats, ...absorbed] }]);
+    for (const fold of hidden) replacements.set(fold, []);
   }
-  return folds.flatMap((fold) => (replacements.has(fold) ? (replacements.get(fold) ?? []) : fold));
+  return folds.flatMap((fold) => replacements.get(fold) ?? [fold]);
 }

@@ -55,7 +55,10 @@ interface Handler {
   readonly exchanges: readonly HandlerExchange[];
 }
 
-/** Each list has its most important steps first. */
+/**
+ * Returns steps for the messages that were sent to serve the operations in `steps`. Each list starts with its
+ * most important step.
+ */
 export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): HandlerSteps {
   const wrong = steps.find(({ isWrong }) => isWrong);
   // Add nothing to a story about goroutines, because the trace does not say which goroutine sent a message.
@@ -70,11 +73,11 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
       .toReversed(),
   }));
   const failures = handlers.flatMap((handler) => selectFailures(run, handler, steps));
-  const entries = listEntries(run, handlers, steps);
+  const serviceKeys = listRelevantServiceKeys(run, handlers, steps);
   const others = handlers.flatMap((handler) => {
     const isWrong = handler.operation.index === wrong?.operation;
     const limit = isWrong ? MAX_EXCHANGES_OF_WRONG_REPLY : MAX_OTHER_EXCHANGES;
-    return rankExchanges(handler, steps, entries).slice(0, limit);
+    return rankExchanges(handler, steps, serviceKeys).slice(0, limit);
   });
 
   const written = operations
@@ -83,9 +86,10 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
     .flatMap(([value]) => listScalars(value).map((scalar) => bodyValue(scalar)));
   const quoteExchanges = (exchanges: readonly HandlerExchange[]) =>
     exchanges.flatMap(listInformativeMessages).map((message) => quotedStep(run, message, key, written));
+  // Prefer failed messages to the node that sent the wrong reply.
   const rank = ({ request }: HandlerExchange) => (request.dest === wrong?.node ? 0 : 1);
-  const failureSteps = quoteExchanges(failures.sort((a, b) => rank(a) - rank(b)).slice(0, MAX_FAILURES));
-  return { failures: failureSteps, others: quoteExchanges(others) };
+  const shownFailures = failures.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_FAILURES);
+  return { failures: quoteExchanges(shownFailures), others: quoteExchanges(others) };
 }
 
 /**
@@ -122,15 +126,13 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
     if (!hasFailed(exchange)) return false;
     const { request, reply } = exchange;
     if (reply !== undefined) return true;
-    if (
-      steps.some(({ role, node, to }) => role === "lost" && node === senderOf(request) && to === request.dest)
-    ) {
-      return false;
-    }
+    const isLossOnSameLink = ({ role, node, to }: Step) =>
+      role === "lost" && node === senderOf(request) && to === request.dest;
+    if (steps.some(isLossOnSameLink)) return false;
     // Filter out heartbeats, which may be sent at the same time as the relevant messages.
     const isCall = Journal.of(run).isRequest(request);
-    const matters = isCall || hasPart(request.dest, steps) || carriesWrite(request, operation);
-    return matters && !wasRepaired(run, request, operation, wrong);
+    const isRelevant = isCall || appearsInStory(request.dest, steps) || carriesWrite(request, operation);
+    return isRelevant && !wasRedelivered(run, request, operation, wrong);
   });
   return keepFirst(failures, ({ request, outcome }) => `${senderOf(request)} ${request.dest} ${outcome}`);
 }
@@ -139,7 +141,7 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
  * Whether another message delivered the lost write before the wrong reply was sent. We can prove this only if
  * no other operation wrote the same value.
  */
-function wasRepaired(run: Run, lost: SendEvent, operation: Operation, wrong: Step | undefined): boolean {
+function wasRedelivered(run: Run, lost: SendEvent, operation: Operation, wrong: Step | undefined): boolean {
   const { value, index } = findInvocation(run, operation);
   if (wrong === undefined || value === null || !mayCarry(lost, value)) return false;
   const isRepeated = run.history.some(
@@ -156,12 +158,16 @@ function wasRepaired(run: Run, lost: SendEvent, operation: Operation, wrong: Ste
  * Lists the relevant service keys. A key is relevant if the story cites it, or if a handler may have stored
  * its write there.
  */
-function listEntries(run: Run, handlers: readonly Handler[], steps: readonly Step[]): ReadonlySet<string> {
+function listRelevantServiceKeys(
+  run: Run,
+  handlers: readonly Handler[],
+  steps: readonly Step[],
+): ReadonlySet<string> {
   const journal = Journal.of(run);
   const calls = listStepMessages(run, steps).map((message) => journal.requestOf(message) ?? message);
   for (const { operation, exchanges } of handlers) {
-    const storing = exchanges.find(({ request }) => storesWrite(request, operation));
-    if (storing !== undefined) calls.push(storing.request);
+    const storingExchange = exchanges.find(({ request }) => storesWrite(request, operation));
+    if (storingExchange !== undefined) calls.push(storingExchange.request);
   }
   return new Set(
     calls.filter(({ dest }) => isService(dest)).map((request) => identifyServiceKey({ request })),
@@ -170,12 +176,12 @@ function listEntries(run: Run, handlers: readonly Handler[], steps: readonly Ste
 
 /**
  * Ranks the exchanges that did not fail. The call that stores the write comes first, then calls on the
- * service keys in `entries`, then replies that contain an error, then the rest.
+ * service keys in `serviceKeys`, then replies that contain an error, then the rest.
  */
 function rankExchanges(
   { operation, exchanges }: Handler,
   steps: readonly Step[],
-  entries: ReadonlySet<string>,
+  serviceKeys: ReadonlySet<string>,
 ): readonly HandlerExchange[] {
   const relevant = exchanges.filter((exchange) => {
     const { request, outcome } = exchange;
@@ -190,7 +196,7 @@ function rankExchanges(
   });
   const rank = ({ request, reply }: HandlerExchange) => {
     if (storesWrite(request, operation)) return 0;
-    if (entries.has(identifyServiceKey({ request }))) return 1;
+    if (serviceKeys.has(identifyServiceKey({ request }))) return 1;
     return containsError(reply?.body) ? 2 : 3;
   };
   const distinct = keepFirst(
@@ -212,7 +218,7 @@ function carriesWrite(message: SendEvent, operation: Operation): boolean {
   return listWrittenValues(operation).some(([value, key]) => mayCarry(message, [value, key ?? null]));
 }
 
-function hasPart(node: string, steps: readonly Step[]): boolean {
+function appearsInStory(node: string, steps: readonly Step[]): boolean {
   return steps.some((step) => step.node === node);
 }
 

@@ -1,10 +1,16 @@
-/** What a history without messages can say about an operation. It names clients, and only sometimes servers. */
+/**
+ * Builds the phrase params that identify who ran an operation. A history without a trace names only the
+ * client, and sometimes the server in a `:node` field.
+ */
 import { type Operation, pairCalls, perRun, type Run } from "@gossip-glomers/trace";
 import { nameHandler } from "../evidence/handling.ts";
 import { findAskedNode } from "../evidence/operations.ts";
 import type { HistoryParams } from "../wording/params.ts";
 
-/** Jepsen's clients may set `:node` on either entry of a call, so this indexes both. */
+/**
+ * Maps each history index to its server. Jepsen's clients may set `:node` on the invocation or on the
+ * completion, so both get an entry.
+ */
 const indexServers = perRun(({ history }) => {
   const servers = new Map<number, string>();
   for (const { invocation, completion } of pairCalls(history)) {

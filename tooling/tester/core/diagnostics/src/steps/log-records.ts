@@ -1,5 +1,5 @@
 /**
- * Records, and how they appear in a phrase's params.
+ * Looks up the records of Kafka-style logs, and converts them to phrase params.
  *
  * A *record* is what a client sends to a log. Maelstrom and our reports call it a message. The code avoids
  * that word, because here a message is what travels through the network.

@@ -86,6 +86,7 @@ function hasNodeLostWrite(run: Run, key: string): boolean {
   return false;
 }
 
+/** Whether the message may carry any of the writes that clients had requested before it was sent. */
 function mayCarryAny(message: SendEvent, writes: readonly Write[]): boolean {
   return writes.some(
     ({ request, written: [value, key = null] }) => request < message.id && mayCarry(message, [key, value]),

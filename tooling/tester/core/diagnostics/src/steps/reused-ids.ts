@@ -43,7 +43,7 @@ export function findMistakableReply(run: Run, request: SendEvent): SendEvent | u
     .find((reply) => reply.id > request.id && (own === undefined || identify(reply) !== identify(own)));
 }
 
-/** Holds each sender's messages by `msg_id`, because a page asks about every message of every case. */
+/** Caches each sender's messages by `msg_id`, because an HTML report looks up every message in every case. */
 const getIndexes = perRun(() => new Map<string, ReadonlyMap<unknown, readonly SendEvent[]>>());
 
 function listRequestsWithSameId(run: Run, request: SendEvent): readonly SendEvent[] {

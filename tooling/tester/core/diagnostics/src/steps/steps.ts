@@ -217,7 +217,7 @@ export function messageStep(run: Run, messageOrId: SendEvent | number, marks: St
   if (deliveredAt !== undefined)
     return cite({ role: "told", phrase: sends, ...common, arrives: deliveredAt, message: id, ...marks });
 
-  // A message that was still in flight when the run ended was not dropped, and has no reason.
+  // `reason` is null if the message was not dropped, but was still in flight when the run ended.
   const reason = run.drops.get(id)?.reason ?? null;
   const undelivered =
     reason === null && run.isReconstructed

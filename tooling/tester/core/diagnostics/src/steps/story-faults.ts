@@ -6,8 +6,8 @@
  * 3. The latest power loss in which a participating node lost writes, however long ago.
  * 4. Scripted faults, because the shrinker keeps only faults that the failure needs.
  *
- * Some scripts, such as an extra test's, have more partitions than fit in a story. These scripts were not
- * shrunk, so only rule 1 applies to their partitions.
+ * A script that was not shrunk may have more partitions than fit in a story. In that case, only rule 1
+ * applies to its partitions.
  *
  * touched-messages.ts adds the messages that the faults dropped, delayed or duplicated.
  *
@@ -19,11 +19,13 @@ import {
   listFaults,
   listFaultsOnMessage,
   type Nanoseconds,
+  NS_PER_MS,
   type Run,
 } from "@gossip-glomers/trace";
 import type { Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { addClause, listStepMessages, MAX_STEPS, selectSteps } from "./arrange.ts";
+import { addClause } from "./annotate.ts";
+import { listStepMessages, MAX_STEPS, selectSteps } from "./arrange.ts";
 import { drawEnd, drawStart, isPartition } from "./fault-steps.ts";
 import { drawTouchedMessages, isScripted, quoteTouchedMessages, type Span } from "./touched-messages.ts";
 
@@ -48,12 +50,12 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
   const faults = listRelevantFaults(run, own, span);
   const starts = faults.flatMap((fault) => drawStart(run, fault));
   const ends = faults.flatMap((fault) => drawEndAmong(run, fault, faults)).filter(({ at }) => at <= span.to);
-  const touched = drawTouchedMessages(run, faults, own, span);
+  const affectedMessages = drawTouchedMessages(run, faults, own, span);
 
-  const listNew = (steps: readonly Step[]) =>
+  const removeShown = (steps: readonly Step[]) =>
     selectSteps([...own, ...steps], Number.POSITIVE_INFINITY).slice(own.length);
-  const room = MAX_STEPS - own.length;
-  const newStarts = listNew(starts);
+  const freeStepCount = MAX_STEPS - own.length;
+  const newStarts = removeShown(starts);
   // If the story blames a kill and shows the restart, omit later kills, which would only distract.
   const blamesKill = own.some(({ role, isRootCause }) => role === "killed" && isRootCause);
   const restart = blamesKill ? own.findLast(({ role }) => role === "restarted") : undefined;
@@ -61,12 +63,12 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
     (role === "killed" || role === "restarted") && restart !== undefined && at > restart.at;
   const drawnStarts = newStarts
     .filter((step) => !isLaterKill(step))
-    .slice(0, Math.min(MAX_ADDED_STEPS, room));
-  const drawnEnds = listNew(ends)
+    .slice(0, Math.min(MAX_ADDED_STEPS, freeStepCount));
+  const drawnEnds = removeShown(ends)
     .filter((step) => !isLaterKill(step))
     .slice(0, MAX_ADDED_STEPS - drawnStarts.length);
   return {
-    steps: [...drawnStarts, ...touched, ...drawnEnds].slice(0, room),
+    steps: [...drawnStarts, ...affectedMessages, ...drawnEnds].slice(0, freeStepCount),
     quoteOmissions: (finished) => [
       ...quoteUndrawn(newStarts.filter((step) => !drawnStarts.includes(step))),
       ...quoteTouchedMessages(run, faults, finished, span),
@@ -110,17 +112,14 @@ export function annotateEarlyCuts(run: Run, steps: readonly Step[]): readonly St
   });
 }
 
+/** Lists the faults to show, in the order of precedence given at the top of this file. */
 function listRelevantFaults(run: Run, steps: readonly Step[], span: Span): readonly Fault[] {
   const nodes = new Set(steps.flatMap(({ node, to }) => [node, to]));
   const onMessages = listStepMessages(run, steps).flatMap((message) => listFaultsOnMessage(run, message));
-  const onNodes = listFaults(run).filter((fault) => touchesNodes(fault, nodes, span));
-  const dataLosses = listFaults(run).filter(
-    (fault) =>
-      fault.kind === "kill" &&
-      nodes.has(fault.node) &&
-      fault.from <= span.to &&
-      (fault.lost?.length ?? 0) > 0,
-  );
+  const onNodes = listFaults(run).filter((fault) => affectsNodes(fault, nodes, span));
+  const losesWrites = (fault: Fault) =>
+    fault.kind === "kill" && nodes.has(fault.node) && (fault.lost?.length ?? 0) > 0;
+  const dataLosses = listFaults(run).filter((fault) => losesWrites(fault) && fault.from <= span.to);
   const script = listFaults(run).filter(isScripted);
   const arePartitionsFew = script.filter(isPartition).length < MAX_ADDED_STEPS;
   const scripted = script.filter(
@@ -157,12 +156,12 @@ function drawEndAmong(run: Run, fault: Fault, relevant: readonly Fault[]): reado
  * Whether the fault affects any of the nodes during the span. A `straggle` fault affects a node for as long
  * as the delayed messages are arriving there.
  */
-function touchesNodes(fault: Fault, nodes: ReadonlySet<string | undefined>, span: Span): boolean {
+function affectsNodes(fault: Fault, nodes: ReadonlySet<string | undefined>, span: Span): boolean {
   const overlaps = (delay: Nanoseconds): boolean =>
     fault.from + delay <= span.to && span.from <= fault.to + delay;
   if (isProcessFault(fault)) return nodes.has(fault.node) && overlaps(0);
   if (fault.kind !== "straggle") return false;
-  return fault.links.some(([, dest, delayMs]) => nodes.has(dest) && overlaps(delayMs * 1e6));
+  return fault.links.some(([, dest, delayMs]) => nodes.has(dest) && overlaps(delayMs * NS_PER_MS));
 }
 
 function quoteUndrawn(steps: readonly Step[]): readonly Phrase[] {

@@ -56,17 +56,15 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
       ? { ...step, isRootCause: true, precedesSilence: true }
       : { ...step, isRootCause: true };
   }
-  const symptomStep = symptom === undefined || "role" in symptom ? symptom : drawMessage(symptom);
-  const steps = [
-    ...leadSteps,
-    ...events,
-    ...(symptomStep === undefined ? [] : [{ ...symptomStep, isWrong: true }]),
-    ...(fault === undefined ? [] : [{ ...fault, isRootCause: true }, ...laterFaults]),
-    ...[...(rootCause === undefined ? [] : [rootCause]), ...cited].map(drawMessage),
-    ...otherSteps.flat(),
-    ...messages.map(drawMessage),
-  ];
-  return steps.map((step) => nameConfirmedClient(run, step, operationSteps));
+  const steps = [...leadSteps, ...events];
+  if (symptom !== undefined) {
+    const isStep = "role" in symptom;
+    steps.push({ ...(isStep ? symptom : drawMessage(symptom)), isWrong: true });
+  }
+  if (fault !== undefined) steps.push({ ...fault, isRootCause: true }, ...laterFaults);
+  if (rootCause !== undefined) steps.push(drawMessage(rootCause));
+  const allSteps = [...steps, ...cited.map(drawMessage), ...otherSteps.flat(), ...messages.map(drawMessage)];
+  return allSteps.map((step) => nameConfirmedClient(run, step, operationSteps));
 }
 
 /**

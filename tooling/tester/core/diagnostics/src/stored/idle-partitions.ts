@@ -17,13 +17,13 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export function findIdlePartitions({ journal, arguments: argv }: StoredRun, run: Run): readonly Finding[] {
   const wasStarted = wasAttempted(run, "partition");
-  if (!wasStarted && !flagValue(argv ?? [], ["--nemesis"])?.includes("partition")) return [];
+  const wasRequested = flagValue(argv ?? [], ["--nemesis"])?.includes("partition");
+  if (!wasStarted && !wasRequested) return [];
   const nodes = findNodes(run.messages.values());
-  const cuts = findPartitions(run, nodes);
-  if (cuts.length === 0) {
-    return !wasStarted
-      ? warn(phrase("no-partition-started"), phrase("advice-partition-starts-with-first-operation"))
-      : warn(phrase("no-nodes-separated"), phrase("advice-use-more-nodes"));
+  const partitions = findPartitions(run, nodes);
+  if (partitions.length === 0) {
+    if (wasStarted) return warn(phrase("no-nodes-separated"), phrase("advice-use-more-nodes"));
+    return warn(phrase("no-partition-started"), phrase("advice-partition-starts-with-first-operation"));
   }
   if (journal === null) return [];
   const nodeSet = new Set(nodes);
@@ -32,7 +32,7 @@ export function findIdlePartitions({ journal, arguments: argv }: StoredRun, run:
   );
   // A solution whose nodes never exchange messages is immune to partitions by design.
   if (nodeMessages.length === 0 || nodeMessages.some(({ id }) => !run.deliveries.has(id))) return [];
-  const counts = { partitions: cuts.length, messages: nodeMessages.length };
+  const counts = { partitions: partitions.length, messages: nodeMessages.length };
   return warn(phrase("partitions-without-effect", counts), phrase("advice-run-longer"));
 }
 

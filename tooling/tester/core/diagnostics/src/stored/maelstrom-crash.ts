@@ -10,6 +10,8 @@ import {
   bodyField,
   isClient,
   Journal,
+  type Nanoseconds,
+  type NodeFault,
   type Run,
   runOfEvents,
   type SendEvent,
@@ -121,17 +123,8 @@ function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEv
   const stderr = readFinalOutput(logged.length > 0 ? logged : crash.stderr);
   const stdout = crash.stdout.map(truncateLine);
   const fault = { fault: "exited", code: status, signal: null, stdout, stderr } as const;
-  const before = listEventsUntilExit(run, node);
-  // The real exit time is unknown, so place it just after the last event. If it equalled a message's arrival
-  // time, that message would be blamed.
-  const at = (before.at(-1)?.at ?? 0) + 1;
+  const { exited, at } = endRunWithExit(run, node, fault);
   const hasOperations = run.history.length > 0;
-  const exited: Run = {
-    ...runOfEvents([...before, ...toLogEvents(node, stderr, at), { kind: "fault", at, node, fault }]),
-    // Flag the exit time as unknown. During setup the time is irrelevant, because any unanswered request ends
-    // the test.
-    ...(hasOperations && { hasUntimedExits: true }),
-  };
 
   const { headline, facts = [], messages = [], ...exit } = explainExit(exited, node, fault, at);
   const setup = explainSetupFailure(exited, { node, problem: "exit" });
@@ -140,16 +133,16 @@ function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEv
   const isErrorKnown = headline.id === "crashed" || headline.id === "exited-without-handler";
   const cause = setup.facts.length > 0 || !isErrorKnown ? setup.facts : [headline];
   const suspects = messages.flatMap((id) => run.messages.get(id) ?? []);
+  // Without a known error, the last log line may be routine logging, so it proves nothing about a message.
   const isUnproven =
     hasOperations && !isErrorKnown && suspects.some((suspect) => mayBeRoutineLog(run, suspect));
-  const hasStarted = hasOperations || Journal.of(run).sentBy(node).length > 0;
   // Without Maelstrom's message journal, we cannot tell what the node received.
   const hasJournal = run.events.some(({ kind }) => kind === "send");
   const circumstances =
     hasJournal && !isUnproven ? facts.flatMap((fact) => restateWithoutTime(node, fact)) : [];
-  // Some programs print their error to stdout. Skip a message, because a quote would make it look wrong.
-  const printedText = stdout.slice(-1).filter((line) => !line.startsWith("{"));
-  const lastOutput = isErrorKnown ? [] : quoteLines("stdout", printedText);
+
+  const hasStarted = hasOperations || Journal.of(run).sentBy(node).length > 0;
+  const lastOutput = isErrorKnown ? [] : quoteLastTextLine(stdout);
   return {
     facts: [...cause, ...circumstances],
     advice: !hasStarted && setup.advice.length > 0 ? setup.advice : exit.advice,
@@ -158,6 +151,34 @@ function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEv
     quotes: [...lastOutput, ...(exit.quotes ?? [])],
     details: exit.details ?? [],
   };
+}
+
+/** Returns the run as our own host would have recorded it, ending with the node's last log lines and exit. */
+function endRunWithExit(
+  run: Run,
+  node: string,
+  fault: Extract<NodeFault, { fault: "exited" }>,
+): { readonly exited: Run; readonly at: Nanoseconds } {
+  const before = listEventsUntilExit(run, node);
+  // The real exit time is unknown, so place it just after the last event. If it equalled a message's arrival
+  // time, that message would be blamed.
+  const at = (before.at(-1)?.at ?? 0) + 1;
+  const exited: Run = {
+    ...runOfEvents([...before, ...toLogEvents(node, fault.stderr, at), { kind: "fault", at, node, fault }]),
+    // Flag the exit time as unknown. During setup the time is irrelevant, because any unanswered request ends
+    // the test.
+    ...(run.history.length > 0 && { hasUntimedExits: true }),
+  };
+  return { exited, at };
+}
+
+/**
+ * Quotes the last stdout line, because some programs print their error there. Skips a protocol message,
+ * because quoting it would suggest that it is wrong.
+ */
+function quoteLastTextLine(stdout: readonly string[]): readonly Phrase[] {
+  const textLines = stdout.slice(-1).filter((line) => !line.startsWith("{"));
+  return quoteLines("stdout", textLines);
 }
 
 /**
@@ -195,6 +216,10 @@ function listEventsUntilExit(run: Run, node: string): readonly TraceEvent[] {
   return run.events.slice(0, Math.max(ignored.position, lastSentPosition) + 1);
 }
 
+/**
+ * Returns the end of a node's log. Starts earlier if that is needed to include a fatal error or a whole stack
+ * trace.
+ */
 function readFinalOutput(log: readonly string[]): readonly string[] {
   const tailStart = Math.max(log.length - STDERR_TAIL_LINES, 0);
   const fatalIndex = log.findLastIndex((line) => FATAL_LINE.test(line));

@@ -1,4 +1,4 @@
-/** An anomaly as the history shows it, before anything is known about its cause. */
+/** Defines a transaction anomaly as the history shows it, before we search for its cause. */
 
 import type { Cycle, MicroOperation, MissedWrite, Transaction } from "@gossip-glomers/checkers";
 import type { HeadlinePhrase } from "../wording/headline.ts";

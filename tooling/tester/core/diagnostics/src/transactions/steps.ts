@@ -1,7 +1,7 @@
 /** Chooses the steps of a story about transactions. */
 import type { Identity, Transaction } from "@gossip-glomers/checkers";
 import type { Step } from "../finding/story.ts";
-import { addClause } from "../steps/arrange.ts";
+import { addClause } from "../steps/annotate.ts";
 import type { WitnessOperation } from "../steps/witness-operation.ts";
 import { numberTransaction } from "./dependencies.ts";
 

@@ -10,7 +10,7 @@ export const FAILURE_KINDS: readonly FindingKind[] = [
   "rejected-type",
 ];
 
-export const ANOMALY_RANK = BASIC_PROBLEMS.length + FAILURE_KINDS.length;
+export const ANOMALY_RANK: number = BASIC_PROBLEMS.length + FAILURE_KINDS.length;
 
 /** A finding with a lower rank comes first. */
 export function rank(finding: Finding): number {

@@ -62,7 +62,10 @@ function isLargeFloat(id: Datum): boolean {
   return String(float) === digits || BigInt(float) === BigInt(digits);
 }
 
-/** Prefers each node's first reply, because one node may repeat an id many times before another returns it. */
+/**
+ * Selects the operations to show. Prefers each node's first reply, because one node may repeat an id many
+ * times before another returns it.
+ */
 function selectWitnesses(run: Run, operations: readonly Operation[]): readonly Operation[] {
   const byNode = Map.groupBy(operations, (operation) => findReplyingNode(run, operation));
   const firstOfEachNode = [...byNode.values()].flatMap((replies) => replies.slice(0, 1));

@@ -1,4 +1,4 @@
-/** Words the exit status of a node's process. */
+/** Formats the exit status of a node's process. */
 
 /** A shell, such as a wrapper script, exits with 128 plus the number of the signal that ended its command. */
 const CRASHES_BY_STATUS: ReadonlyMap<number, string> = new Map([

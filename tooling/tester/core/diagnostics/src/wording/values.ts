@@ -53,8 +53,8 @@ export function formatBodyValue(
 }
 
 /**
- * Parsing sorts integer keys. They are unsorted only in a value that is quoted as a node received it, so we
- * restore that order.
+ * Parses a value, and keeps its key order. Parsing sorts integer keys. If that changed the text, the value
+ * was quoted in the order in which a node received it, so we restore that order.
  */
 function parseInOrder({ json }: BodyValue): ExactJson {
   const parsed = readExactJson(json);

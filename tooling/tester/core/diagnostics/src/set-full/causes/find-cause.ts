@@ -34,15 +34,16 @@ export function findCause(missing: MissingValue): MissingValueCause {
  * because that node held the last copy.
  */
 function explainForgotten(missing: MissingValue): MissingValueCause | undefined {
-  const holders = missing.lackingNodes.flatMap((node) => findLastReadWith(missing, node) ?? []);
-  const lastReadWith = holders.sort((a, b) => a.completion.time - b.completion.time).at(-1);
+  const lastReads = missing.lackingNodes.flatMap((node) => findLastReadWith(missing, node) ?? []);
+  const lastReadWith = lastReads.sort((a, b) => a.completion.time - b.completion.time).at(-1);
   if (lastReadWith === undefined) return undefined;
   const node = lastReadWith.request.dest;
   const read = findFirstReadWithout(missing, node);
   const at = lastReadWith.completion.time;
   const facts = [phrase("value-read-then-lost", { node, value: missing.value, at })];
   const cause = addKills(missing, at, { node, read, facts });
-  if (read === undefined || cause.facts.length > facts.length) return cause;
+  const isExplainedByKill = cause.facts.length > facts.length;
+  if (read === undefined || isExplainedByKill) return cause;
   return { ...cause, suspects: listInputsBetween(missing, lastReadWith, read) };
 }
 
@@ -69,8 +70,10 @@ function listInputsBetween(
  */
 function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
   const { flow, losses } = missing;
-  const receipts = losses.flatMap((loss) => (loss.fate.kind === "received" ? { loss, ...loss.fate } : []));
-  const [first] = receipts.sort(
+  const receivedLosses = losses.flatMap((loss) =>
+    loss.fate.kind === "received" ? { loss, ...loss.fate } : [],
+  );
+  const [first] = receivedLosses.sort(
     (a, b) => flow.journal.arrivalPosition(a.carrier) - flow.journal.arrivalPosition(b.carrier),
   );
   if (first === undefined) return undefined;

@@ -25,8 +25,8 @@ const MAX_RETRY_DELAY_NS: Nanoseconds = 1e9;
 
 export function explainLostMessages(missing: MissingValue): MissingValueCause | undefined {
   const { flow } = missing;
-  const getFirstAttempt = ({ fate }: LostWrite) => (fate.kind === "lost" ? (fate.attempts[0]?.id ?? 0) : 0);
-  const losses = missing.losses.toSorted((a, b) => getFirstAttempt(a) - getFirstAttempt(b));
+  const getFirstAttemptId = ({ fate }: LostWrite) => (fate.kind === "lost" ? (fate.attempts[0]?.id ?? 0) : 0);
+  const losses = missing.losses.toSorted((a, b) => getFirstAttemptId(a) - getFirstAttemptId(b));
   const loss = losses.find(({ fate }) => fate.kind === "lost");
   if (loss?.fate.kind !== "lost") return undefined;
   const { carrier, attempts } = loss.fate;
@@ -38,24 +38,18 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
 
   const carriers = losses.flatMap(({ fate }) => (fate.kind === "lost" ? [fate.carrier] : []));
   const otherAttempts = listOtherSendersAttempts(flow.run, loss, node);
-  const listShown = (links: readonly SendEvent[]) => [
-    ...attempts.slice(0, 1),
-    ...links.slice(0, MAX_SHOWN_LINKS),
-  ];
-  const lost = explainLoss(loss);
-  const [fact, ...otherFacts] = lost.facts;
-  // Name the other senders. Skip this if `otherFacts` already has a better explanation,
-  // such as a blocked goroutine.
-  const isOver = fact?.id === "write-lost" && fact.params.isFinal && otherFacts.length === 0;
-  return {
-    ...lost,
-    facts: [
-      ...lost.facts,
-      ...(isOver && attempts.length === 1 ? describeOtherAttempts(fact.params, otherAttempts) : []),
-    ],
-    node,
-    messages: [...listShown([...carriers, ...otherAttempts]), ...listLastResend(loss, last)],
-  };
+  const cause = explainLoss(loss);
+  const facts = [...cause.facts];
+  // If the sender gave up after one attempt, name the other senders. Skip this if a second fact already gives
+  // a better explanation, such as a blocked goroutine.
+  const [fact] = facts;
+  const isFinalLoss = fact?.id === "write-lost" && fact.params.isFinal;
+  if (isFinalLoss && facts.length === 1 && attempts.length === 1) {
+    facts.push(...describeOtherAttempts(fact.params, otherAttempts));
+  }
+  const lostOnLinks = [...carriers, ...otherAttempts].slice(0, MAX_SHOWN_LINKS);
+  const messages = [...attempts.slice(0, 1), ...lostOnLinks, ...listLastResend(loss, last)];
+  return { ...cause, facts, node, messages };
 }
 
 /**

@@ -1,4 +1,4 @@
-/** The result type of the explanations in this folder. */
+/** Defines the result type of the recognisers in this folder. */
 import type { SendEvent } from "@gossip-glomers/trace";
 import type { CauseWithFaults } from "../../finding/cause.ts";
 import type { TracedRead } from "../missing-value.ts";

@@ -37,11 +37,12 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   const hiddenChannel = explainHiddenChannel(flow.run);
   if (hiddenChannel !== undefined) return { ...hiddenChannel, node: origin };
 
+  // Blame the first message that could have carried the value, or else the client's request.
   const omission = findOmission(missing);
   const shownLoss = neverSent.find(({ reader }) => reader === omission?.dest) ?? loss;
-  const silence = explainIsolation(missing) ?? addLoggedError(missing, shownLoss.cause) ?? shownLoss.cause;
+  const cause = explainIsolation(missing) ?? addLoggedError(missing, shownLoss.cause) ?? shownLoss.cause;
   if (omission === undefined || !mayBeForOtherValue(flow, omission))
-    return { ...silence, node: senderOf(omission) ?? origin, omission, rootCause: omission ?? request };
+    return { ...cause, node: senderOf(omission) ?? origin, omission, rootCause: omission ?? request };
 
   // The node sent this message to spread a different value, so the message is not at fault. Blame the handler
   // that received the missing value instead.
@@ -50,7 +51,7 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   const arrival = arrivals.get(node);
   const facts = flow.isForOneValue(omission) ? [phrase("other-value-sent", { node, to })] : [];
   return {
-    ...joinCauses(silence, { facts }),
+    ...joinCauses(cause, { facts }),
     node,
     messages: [omission],
     rootCause: arrival ?? request,
@@ -110,11 +111,11 @@ function describeNeighbours({ flow, origin }: MissingValue): Phrase | undefined 
 }
 
 /**
- * Looks for an error logged after the node's last request to a peer, and adds it to `silence`. Returns
+ * Looks for an error logged after the node's last request to a peer, and adds it to `cause`. Returns
  * undefined if there is none. The error may have killed a background task, leaving the node running but
  * silent.
  */
-function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause | undefined {
+function addLoggedError({ flow, origin }: MissingValue, cause: Cause): Cause | undefined {
   const { run, journal } = flow;
   const lastRequest = journal
     .sentBy(origin)
@@ -127,5 +128,5 @@ function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause |
   const text = firstWords(withoutDirectory, MAX_QUOTED_LOG_WORDS);
   const { facts, lines } = describeFrame(origin, error);
   const logged = phrase("node-logged", { node: origin, text });
-  return joinCauses(silence, { facts: [logged, ...facts], lines });
+  return joinCauses(cause, { facts: [logged, ...facts], lines });
 }

@@ -1,4 +1,4 @@
-/** The results of experiments. */
+/** The wording for experiments, which rerun a failed test without faults or without preemption. */
 import type { ImpairmentEffect, InjectedKind } from "@gossip-glomers/trace";
 import { joinWithAnd } from "../english.ts";
 

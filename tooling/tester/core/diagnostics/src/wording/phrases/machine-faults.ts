@@ -1,5 +1,5 @@
 /** The wording for machine faults: event-triggered kills, power losses and clock skew. */
-import type { ClockSkew, CrashPoint, LostWrite } from "@gossip-glomers/trace";
+import { type ClockSkew, type CrashPoint, type LostWrite, NS_PER_MS } from "@gossip-glomers/trace";
 import { pluralize } from "../english.ts";
 import { truncateLine } from "../excerpts.ts";
 import { formatDuration } from "../time.ts";
@@ -19,7 +19,7 @@ export const MACHINE_FAULT_WORDING = {
     return `${event}; unsynced data is lost: ${losses.join("; ")}`;
   },
   "step-clock-skewed": (p: { node: string } & ClockSkew): string => {
-    const jump = `jumps ${p.offsetMs < 0 ? "back" : "ahead"} by ${formatDuration(Math.abs(p.offsetMs) * 1e6)}`;
+    const jump = `jumps ${p.offsetMs < 0 ? "back" : "ahead"} by ${formatDuration(Math.abs(p.offsetMs) * NS_PER_MS)}`;
     const drift = `runs ${Math.abs(p.driftPercent)} % ${p.driftPercent < 0 ? "slow" : "fast"}`;
     if (p.driftPercent === 0) return `${p.node}'s wall clock ${jump}`;
     return p.offsetMs === 0

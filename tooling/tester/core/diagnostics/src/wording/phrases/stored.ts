@@ -150,6 +150,7 @@ export const STORED_RUN_WORDING = {
     `The check ignored ${fields.length === 1 ? "the field" : "the fields"} ${fields.map((name) => `:${name}`).join(", ")}.`,
   "advice-use-value-field": "Arguments and results belong in :value, and a register's name in :key.",
 
+  // Known reasons why our results differ from the stored ones. The ids are stored, so they cannot change.
   "difference-excused": (p: { field: string }): string =>
     `${p.field} differs from the stored value for a known reason.`,
   "detail-ours-and-stored": (p: Record<"ours" | "stored", HistoryValue>, renderer: Renderer): string =>
