@@ -163,7 +163,6 @@ const fault: fc.Arbitrary<NodeFault> = fc.oneof(
     wait,
     holder: fc.option(fc.record({ lock: lockCall, hasEnded: fc.boolean(), wait: fc.option(wait) })),
     queued: fc.array(fc.nat(), { minLength: 1 }),
-    isAtRest: fc.boolean(),
   }),
   fc.record({ fault: fc.constant<"repeated">("repeated"), of: name, count: fc.nat() }),
 );

@@ -15,10 +15,7 @@ export function prepareRun(workspace: Workspace): SimulateRequest | StoppedRun {
   if (cache?.source !== code) cache = { source: code, result: compile(code) };
   const { result } = cache;
   if (!result.ok) {
-    return {
-      ...createStoppedRun(result.error, `The error is on line ${result.line}.`, result.line),
-      isCodeError: true,
-    };
+    return createStoppedRun(result.error, `The error is on line ${result.line}.`, result.line);
   }
   return {
     kind: "simulate",

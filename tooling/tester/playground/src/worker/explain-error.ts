@@ -49,7 +49,7 @@ function findUndeclaredName(error: unknown): string | null {
 }
 
 export function createCodeErrorRun({ line, text }: LineNote): StoppedRun {
-  return { ...createStoppedRun(text, `It happened on line ${line}.`, line), isCodeError: true };
+  return createStoppedRun(text, `It happened on line ${line}.`, line);
 }
 
 /** Explains an error that ended the run, such as one that the module threw while it was loaded. */
@@ -66,7 +66,7 @@ export function explainMissingFeature(error: Error): StoppedRun {
   const [line = null] = findSourceLines(error);
   const imports = `You can import ${PACKAGE_NAMES.join(", ")}, node:timers/promises and the random functions of node:crypto.`;
   const because = `${imports} For anything else, click “Download project” and continue in a terminal.`;
-  return { ...createStoppedRun(error.message, because, line), isCodeError: true };
+  return createStoppedRun(error.message, because, line);
 }
 
 export function explainUnhandledRejection(reason: unknown, code: string): StoppedRun {

@@ -79,7 +79,7 @@ async function simulateAndLocateError(id: number, request: SimulateRequest): Pro
   await new Promise((resolve) => setTimeout(resolve));
   if (response.kind === "finished" || response.line !== null) return response;
   const line = await findSyntaxErrorLine(request.code);
-  return line === null ? response : { ...response, line, isCodeError: true };
+  return line === null ? response : { ...response, line };
 }
 
 /**

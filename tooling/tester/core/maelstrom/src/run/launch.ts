@@ -33,7 +33,6 @@ export interface LaunchRequest {
   /** Aborting sends SIGTERM, and SIGKILL after the grace period. */
   readonly signal: AbortSignal;
   readonly groups: ProcessGroups;
-  readonly gracePeriodMs?: number;
 }
 
 export type LaunchExit =
@@ -45,7 +44,7 @@ export class LaunchError extends Error {
 }
 
 /** A JVM exits in well under a second, but a node may need time to clean up. */
-const DEFAULT_GRACE_PERIOD_MS = 5_000;
+const GRACE_PERIOD_MS = 5_000;
 
 /** @throws {LaunchError} if the launcher cannot be started, or the output file cannot be opened */
 export function launch(request: LaunchRequest): Promise<LaunchExit> {
@@ -96,11 +95,11 @@ async function runLauncher(request: LaunchRequest): Promise<LaunchExit> {
 }
 
 async function waitForExit(child: ChildProcess, pid: number, request: LaunchRequest): Promise<LaunchExit> {
-  const { signal, groups, gracePeriodMs = DEFAULT_GRACE_PERIOD_MS } = request;
+  const { signal, groups } = request;
   let killTimer: NodeJS.Timeout | null = null;
   const stop = (): void => {
     groups.terminate(pid);
-    killTimer = setTimeout(() => void groups.kill(pid), gracePeriodMs);
+    killTimer = setTimeout(() => void groups.kill(pid), GRACE_PERIOD_MS);
   };
   signal.addEventListener("abort", stop, { once: true });
   if (signal.aborted) stop();

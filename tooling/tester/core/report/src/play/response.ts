@@ -37,8 +37,6 @@ export interface StoppedRun extends CheckedRun {
   readonly because: string;
   /** Null if the line is unknown. */
   readonly line: number | null;
-  /** Whether the code failed to compile or threw, as half-written code does. */
-  readonly isCodeError: boolean;
 }
 
 /** How a run did against an official limit, or against a rule of the lesson. */
@@ -66,5 +64,5 @@ export interface LineNote {
 }
 
 export function createStoppedRun(headline: string, because: string, line: number | null = null): StoppedRun {
-  return { kind: "stopped", headline, because, line, isCodeError: false };
+  return { kind: "stopped", headline, because, line };
 }

@@ -122,10 +122,6 @@ export type BlockedHandler = {
   } | null;
   /** The first few messages that arrived during the wait. Set only if the node's main loop is blocked. */
   readonly queued?: readonly number[];
-  /**
-   * True if the node has no pending timers, so only a message can wake its threads. Recorded only for Rust.
-   */
-  readonly isAtRest?: boolean;
 };
 
 export type ConcurrencyFault = DataRace | Deadlock | BlockedHandler;

@@ -68,11 +68,6 @@ export class RustInstrumentation implements ProcessInstrumentation {
   #running = 0;
   /** Null until the run is over. */
   #waiters: Waiter[] | null = null;
-  /**
-   * Whether any thread is waiting with a timeout when the run ends. Includes threads that wait inside a
-   * runtime.
-   */
-  #hasTimer = false;
 
   constructor(system: SimulatedSystem, options: InstrumentationOptions) {
     const { frames, reader, statements, maxPauseMs, recorder, countStep } = options;
@@ -163,7 +158,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
         break;
       case "inspected":
         for (const fault of findBlockedThreads(this.#waiters ?? [], this.#system.now()))
-          this.#system.reportFault({ ...fault, isAtRest: !this.#hasTimer });
+          this.#system.reportFault(fault);
         break;
       default:
         throw new ProtocolError(`the effect "${effect[0]}" is unknown`);
@@ -181,7 +176,6 @@ export class RustInstrumentation implements ProcessInstrumentation {
 
   #addWaiter(effect: Effect): void {
     const hasDeadline = readNumber(effect, 2) === 1;
-    this.#hasTimer ||= hasDeadline;
     const call = findCall(this.#readStack(effect, 1));
     if (call === undefined) return;
     this.#waiters?.push({ ...this.#threads.summarize(this.#running), call, hasDeadline });
