@@ -12,10 +12,10 @@ interface PlacedArrival {
 
 /**
  * Returns the arrivals in time order. If the listing omits the loop iteration that sent a request, the reply
- * is omitted too.
+ * is omitted too. An `order` is the sequence number of an executed line.
  *
  * @param parts - the excerpt's rows
- * @param isInterrupted - whether another execution has a row between two orders
+ * @param isInterrupted - whether another execution has a row between two values of `order`
  */
 export function placeArrivals(
   { lines }: Excerpt,

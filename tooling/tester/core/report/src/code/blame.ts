@@ -1,4 +1,8 @@
-/** Finds the executions to blame for a failure, based on its story and on recorded facts. */
+/**
+ * Finds the executions to blame for a failure. An *execution* is a node's work for one message or timer tick.
+ * The evidence is the failure's story (the steps in its diagram), and the problems that the recorder noted on
+ * single lines.
+ */
 import { listThrowingLines, type StoryStep } from "@gossip-glomers/diagnostics";
 import {
   bodyField,
@@ -14,10 +18,12 @@ import { hasFact, isProven, isStalled, listStatements, losesData, printsText } f
 
 /** Orders steps by importance: the root cause, the wrong reply, and then the rest. */
 export function rankSteps({ steps, subject }: Failure): StoryStep[] {
-  const main = [...steps.filter(({ isRootCause }) => isRootCause), ...steps.filter(({ isWrong }) => isWrong)];
+  const rootCauses = steps.filter(({ isRootCause }) => isRootCause);
+  const wrongSteps = steps.filter(({ isWrong }) => isWrong);
   // If a request is unanswered, skip steps about other messages, which may be unrelated.
   const request = subject.waiting?.request.id;
-  return [...main, ...steps.filter(({ message }) => request === undefined || message === request)];
+  const related = steps.filter(({ message }) => request === undefined || message === request);
+  return [...rootCauses, ...wrongSteps, ...related];
 }
 
 /**
@@ -45,8 +51,8 @@ export function listBlamed(failure: Failure, executions: readonly Execution[], r
   const step = rankSteps(failure).find((each) => findActors(each, executions, run).length > 0);
   if (step === undefined) return proven;
   const blamed = [...findActors(step, executions, run), ...proven];
-  // If the nodes fell silent, the only recorded timers are those that sent the last messages, or failed to
-  // retry.
+  // If the nodes stopped sending after a loss, blame every recorded timer. The recorder kept only those that
+  // sent the last messages, or that failed to retry.
   if (failure.healedAt !== undefined)
     return [...blamed, ...executions.filter(({ message }) => message === null)];
   if (step.precedesSilence !== true) return blamed;
@@ -63,9 +69,10 @@ export function findPrinter({ steps }: Failure, executions: readonly Execution[]
 }
 
 /**
- * Finds an execution with a recorded problem. Prefers the executions in the story. Any other must have
- * thrown, because a problem such as a missing reply is normal for gossip. Data that it lost counts only if
- * the story blames no step but the wrong one, because nodes also ignore fields on purpose.
+ * Finds an execution in which the recorder noted a problem, preferably one in the story. Problems elsewhere
+ * are often normal: gossip gets no reply, and nodes ignore fields on purpose. So an execution outside the
+ * story counts only if it threw, or if it lost data and the story has no other root cause than the wrong
+ * reply.
  */
 export function findFaulty(
   { steps }: Failure,
@@ -104,11 +111,11 @@ export function correctStallBlame(steps: readonly StoryStep[], code: RunCode | n
  */
 export function isAboutValue(failure: Failure, run: Run): boolean {
   const wrong = findWrongStep(failure);
-  if (failure.isAtNamedLines || failure.subject.waiting !== undefined || wrong?.role !== "answer")
-    return false;
+  if (wrong?.role !== "answer") return false;
+  if (failure.isAtNamedLines || failure.subject.waiting !== undefined) return false;
   if (findUnmatchedReplies(run).some(({ reply }) => reply.id === wrong.message)) return false;
   const reply = run.messages.get(wrong.message ?? -1);
-  if (failure.subject.key !== undefined && STATE_ERROR_CODES.has(reply && bodyField(reply, "code")))
-    return true;
+  const isErrorAboutState = STATE_ERROR_CODES.has(reply && bodyField(reply, "code"));
+  if (failure.subject.key !== undefined && isErrorAboutState) return true;
   return wrong.operation === undefined || run.operationEvents.get(wrong.operation)?.op.type === "ok";
 }

@@ -15,11 +15,13 @@ export function isBoilerplate({ execution, line }: Site, run: Run): boolean {
   const { action, isFalse, values, messages } = line;
   if (hasFact(line) || exchangesData(line, run) || line.isWaiting) return false;
   const isStartup = execution.message === null && execution.at === 0;
-  // Keep a call, because it may have created the wrong client: `seqKv` in place of `linKv`, say.
+  // Omit start-up lines that only wire objects together. Keep calls, because one may have created the wrong
+  // client, such as `seqKv` in place of `linKv`.
   const isObject = (text: string): boolean => text === NO_DATA || INSTANCE.test(text);
   const hasNoData = (values.length > 0 || action === "copy") && values.every(({ text }) => isObject(text));
   if (isStartup && hasNoData && action !== "call") return true;
   if (writesState(line)) return isStartup && assignsZeroValue(line);
+  // The line only exchanged an acknowledgement, so keep it only if it shows a value.
   if (messages.length > 0) return values.length === 0;
   return action === "lock" || (action === "check" && isFalse === true);
 }

@@ -1,7 +1,10 @@
 /**
- * Uses the recording to correct the source lines in a story. When a JavaScript handler returns a reply, the
- * handler has left the stack before the reply is sent. The trace can then only guess the line from function
- * names.
+ * Corrects a finding's story with the recording, which holds the lines that the nodes executed:
+ *
+ * - It fixes the source lines of replies. When a JavaScript handler returns a reply, the handler has left the
+ *   stack before the reply is sent, so the trace lacks the true line.
+ * - It identifies the message that erased a value, or that made a node stop resending it.
+ * - It moves the blame for a stall to the right step.
  */
 import { addMessageStep, type Finding, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, Execution, Run, RunCode } from "@gossip-glomers/trace";
@@ -11,7 +14,9 @@ import { describeMisuseAsCause } from "./interference.ts";
 import { erasesValue, stopsResending } from "./lines.ts";
 import { findMarkedMisuse } from "./select-lines.ts";
 
-/** Like `withExecutedLines`, and also names a proven interference in the first finding's cause. */
+/**
+ * Like `withExecutedLines`, but also adds a harmful race between two handlers to the first finding's cause.
+ */
 export function withRecording(
   findings: readonly Finding[],
   code: RunCode | null,
@@ -44,11 +49,13 @@ export function withExecutedLines(
  * same guessed lines. That citation is probably a guess too, so we remove it.
  */
 export function citeExecutedLines(
-  told: readonly StoryStep[],
+  original: readonly StoryStep[],
   code: RunCode | null,
   run: Run,
 ): readonly StoryStep[] {
-  const steps = correctStallBlame(addStoppingStep(keepErasingStep(told, code, run), code, run), code);
+  const withEraser = keepErasingStep(original, code, run);
+  const withStop = addStoppingStep(withEraser, code, run);
+  const steps = correctStallBlame(withStop, code);
   const corrected = new Map<StoryStep, StoryStep>();
   const guesses = new Set<string>();
   for (const step of steps) {

@@ -95,7 +95,10 @@ export function describePassage(
   return describeExecution(execution, run, options) + (isNamedAfterType ? "" : place);
 }
 
-/** After its reply, a request is only where the work began. A worker that it started may now serve others. */
+/**
+ * Names the work that an execution resumes. Once the request has been answered, we call it background work,
+ * because a worker that the handler started may now serve other requests.
+ */
 function describeWork({ message, at, lines }: Execution, start: number, run: Run | null): string {
   if (message === null) return `its work from ${formatStart(at)}`;
   const request = run?.messages.get(message);
@@ -107,7 +110,7 @@ function describeWork({ message, at, lines }: Execution, start: number, run: Run
   return hasReplied ? `background work that message ${message} started` : `its work on message ${message}`;
 }
 
-/** As precise as the diagram, so that two ticks of a timer can be told apart. */
+/** Formats a time as precisely as the diagram does, so that two ticks of a timer can be told apart. */
 function formatStart(at: Nanoseconds): string {
   return `${(at / 1e9).toFixed(3).replace(/0{1,2}$/, "")} s`;
 }

@@ -1,12 +1,9 @@
-/** Finds where a value went from an execution: into a message, or into state that a timer reads. */
+/**
+ * Follows a value forwards from one execution (a node's work for one message or timer tick) to the next. The
+ * value moves on in a message, or through state that a timer or a handler later reads.
+ */
 import type { FailureSubject } from "@gossip-glomers/diagnostics";
-import {
-  type ExecutedLine,
-  type Execution,
-  isExactRecord,
-  printExactJson,
-  type Run,
-} from "@gossip-glomers/trace";
+import { type Execution, isExactRecord, printExactJson, type Run } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
 import {
   callsServer,
@@ -22,13 +19,14 @@ import {
 } from "./lines.ts";
 import type { Links } from "./links.ts";
 
+/** The inputs that stay the same while a value is followed. */
 export interface Search {
   readonly executions: readonly Execution[];
   readonly run: Run;
   readonly links: Links;
   readonly subject: FailureSubject;
   /** The node that sent the wrong reply. */
-  readonly goal: string | undefined;
+  readonly replier: string | undefined;
   /** The state that the wrong reply was made from. */
   readonly replyState: ReadonlySet<string>;
 }
@@ -36,25 +34,27 @@ export interface Search {
 /**
  * Follows a value through executions, breadth-first. Keeps an execution only if it ran a line that the search
  * has not seen yet. Returns the latest execution first.
+ *
+ * Unless `followsMessages` is set, the search stays on the nodes of `starts`.
  */
 export function extendPath(
   starts: readonly Execution[],
   search: Search,
-  followsMessages: boolean,
+  { followsMessages }: { readonly followsMessages: boolean },
 ): Execution[] {
   const path: Execution[] = [];
-  const known = new Set<string>();
+  const seenLines = new Set<string>();
   const reached = new Set(starts);
   for (const execution of reached) {
     const keys = listStatements(execution).map(toOutcomeKey);
-    const isNew = keys.some((key) => !known.has(key));
+    const isNew = keys.some((key) => !seenLines.has(key));
     if (isNew) path.push(execution);
     else if (!starts.includes(execution)) continue;
-    for (const key of keys) known.add(key);
-    const isAtGoal = execution.node === search.goal;
-    if (isAtGoal && [...listState([execution], "writes")].some((name) => search.replyState.has(name)))
-      continue;
-    const receivers = followsMessages && !isAtGoal ? listReceivers(execution, search) : [];
+    for (const key of keys) seenLines.add(key);
+    const isOnReplier = execution.node === search.replier;
+    // Stop once the value has reached the state that the wrong reply was built from.
+    if (isOnReplier && writesAnyOf(execution, search.replyState)) continue;
+    const receivers = followsMessages && !isOnReplier ? listReceivers(execution, search) : [];
     for (const next of [...receivers, ...listForwarders(execution, search)]) reached.add(next);
   }
   return path.sort((a, b) => getStart(b) - getStart(a));
@@ -72,62 +72,94 @@ function listReceivers(sender: Execution, search: Search): Execution[] {
   const sent = listMessages(sender).filter((id) => !isAcknowledgement(id, search.run));
   const receivers = sent.flatMap((id) => search.links.listReceivers(id));
   const carriers = receivers.filter((receiver) => receiver !== sender && mayCarry(receiver, search));
-  const direct = carriers.filter(({ node }) => node === search.goal);
+  const direct = carriers.filter(({ node }) => node === search.replier);
   return (direct.length > 0 ? direct : carriers).slice(0, 1);
 }
 
-/**
- * Finds the executions that could pass on what `writer` stored. Considers timers, and handlers of queries
- * from `goal`. Returns the next run of each one that reads the stored state.
- */
-function listForwarders(writer: Execution, { executions, run, goal }: Search): Execution[] {
-  const stored = listState([writer], "writes");
-  const readsStored = ({ reads = [] }: ExecutedLine): boolean => reads.some((name) => stored.has(name));
-  const sendsTo = (execution: Execution, node: string | undefined): boolean =>
-    listMessages(execution).some((id) => run.messages.get(id)?.dest === node && !isAcknowledgement(id, run));
-  const answersPeer = (execution: Execution): boolean => {
-    const src = run.messages.get(execution.message ?? -1)?.src;
-    const isUpdate = [...listState([execution], "writes")].some((name) => stored.has(name));
-    return src === goal && !isUpdate && sendsTo(execution, goal);
-  };
-  const local = executions.filter((other) => other.node === writer.node && other !== writer);
+/** Finds the later executions on `writer`'s node that could have passed on the state that `writer` stored. */
+function listForwarders(writer: Execution, search: Search): Execution[] {
+  const { executions, run, replier } = search;
+  const onNode = executions.filter((other) => other.node === writer.node && other !== writer);
+
+  // Recordings of earlier releases name the line that read the state.
   const retry = writer.lines.find((line) => line.retry !== undefined)?.retry;
-  if (retry !== undefined) return local.filter(({ lines }) => lines.some(({ order }) => order === retry));
+  if (retry !== undefined) return onNode.filter(({ lines }) => lines.some(({ order }) => order === retry));
   // Once the value is gone from the sender's state, no later execution could pass it on.
-  if ([writer, ...local].some(({ lines }) => lines.some(removesValue))) return [];
-  const suspect = local.find(({ lines }) => lines.some(isInSuspectTurn));
+  if ([writer, ...onNode].some(({ lines }) => lines.some(removesValue))) return [];
+  const suspect = onNode.find(({ lines }) => lines.some(isInSuspectTurn));
   if (suspect !== undefined) return [suspect];
-  const timers = local.filter((other) => other.message === null && !isSetup(other, run));
-  const isReader = (other: Execution): boolean => listStatements(other).some(readsStored);
-  const readers = [...timers, ...local.filter(answersPeer)].filter(isReader);
-  // If the value never left this node and nothing reads it, show the timers anyway, to reveal what they read
-  // instead.
-  const isDelivered = (line: ExecutedLine): boolean => !line.messages.some((id) => run.drops.has(id));
-  const calls = writer.lines.filter((line) => callsServer(line, run));
-  const hasSent = calls.length > 0 && calls.every(isDelivered);
-  const isStranded = readers.length === 0 && writer.node !== goal && !hasSent;
-  // Also search the setup executions. A background loop is recorded there if it ran only once.
-  const startups = local.filter((other) => isSetup(other, run) && isReader(other) && mayRepeat(other));
-  if (isStranded && startups.length > 0) return startups;
-  const forwarders: Execution[] = [];
-  for (const runs of Map.groupBy(isStranded ? timers : readers, toEntryKey).values()) {
-    const later = runs.filter((other) => getStart(other) > getStart(writer));
-    const next =
-      later.find((other) => sendsTo(other, goal)) ??
-      later.find(({ lines }) => lines.some((line) => exchangesData(line, run))) ??
-      later[0] ??
-      runs.findLast((other) => timers.includes(other));
-    if (next !== undefined) forwarders.push(next);
+
+  const stored = listState([writer], "writes");
+  const readsStored = (execution: Execution): boolean =>
+    listStatements(execution).some(({ reads = [] }) => reads.some((name) => stored.has(name)));
+  const timers = onNode.filter((other) => other.message === null && !isSetup(other, run));
+  const queryHandlers = onNode.filter(
+    (other) => answersReplier(other, search) && !writesAnyOf(other, stored),
+  );
+  const readers = [...timers, ...queryHandlers].filter(readsStored);
+  if (readers.length > 0 || writer.node === replier || hasSentWithoutLoss(writer, run)) {
+    return pickNextRuns(readers, writer, timers, search);
   }
-  return forwarders;
+
+  // The value never left this node, and no timer reads it. A background loop that ran only once is recorded
+  // as part of the setup, so look there. Otherwise show the timers anyway, to reveal what they read instead.
+  const setupLoops = onNode.filter((other) => isSetup(other, run) && readsStored(other) && mayRepeat(other));
+  return setupLoops.length > 0 ? setupLoops : pickNextRuns(timers, writer, timers, search);
 }
 
+/**
+ * Picks one run of each timer or handler among `candidates`. Prefers a run after `writer` that sent data, above
+ * all to the replying node. If a timer never ran after `writer`, picks its last run.
+ */
+function pickNextRuns(
+  candidates: readonly Execution[],
+  writer: Execution,
+  timers: readonly Execution[],
+  search: Search,
+): Execution[] {
+  const picked: Execution[] = [];
+  for (const runs of Map.groupBy(candidates, toEntryKey).values()) {
+    const later = runs.filter((other) => getStart(other) > getStart(writer));
+    const next =
+      later.find((other) => sendsToReplier(other, search)) ??
+      later.find(({ lines }) => lines.some((line) => exchangesData(line, search.run))) ??
+      later[0] ??
+      runs.findLast((other) => timers.includes(other));
+    if (next !== undefined) picked.push(next);
+  }
+  return picked;
+}
+
+function writesAnyOf(execution: Execution, state: ReadonlySet<string>): boolean {
+  return [...listState([execution], "writes")].some((name) => state.has(name));
+}
+
+function sendsToReplier(execution: Execution, { run, replier }: Search): boolean {
+  return listMessages(execution).some(
+    (id) => run.messages.get(id)?.dest === replier && !isAcknowledgement(id, run),
+  );
+}
+
+/** Whether an execution handled a message from the replying node, and sent data back. */
+function answersReplier(execution: Execution, search: Search): boolean {
+  const src = search.run.messages.get(execution.message ?? -1)?.src;
+  return src === search.replier && sendsToReplier(execution, search);
+}
+
+/** Whether an execution sent requests to nodes or services, and no request or reply was dropped. */
+function hasSentWithoutLoss({ lines }: Execution, run: Run): boolean {
+  const calls = lines.filter((line) => callsServer(line, run));
+  return calls.length > 0 && !calls.some(({ messages }) => messages.some((id) => run.drops.has(id)));
+}
+
+/** Whether an execution contains a wait or a loop, as a background worker does. */
 function mayRepeat(execution: Execution): boolean {
   return listStatements(execution).some(
     ({ waited, action, role }) => role !== "plumbing" && (waited !== undefined || action === "loop"),
   );
 }
 
+/** Identifies a handler or a timer by its first statement. */
 function toEntryKey(execution: Execution): string {
   const [first] = listStatements(execution);
   return first === undefined ? "" : formatSource(first);

@@ -12,7 +12,7 @@ export function listFailedWriters({ readsFailedWrite }: Failure, run: Run, links
   const writers = new Set<Execution>();
   for (const { op, request = -1, reply = -1 } of run.operationEvents.values()) {
     if (op.type !== "fail" || isReadOnly(op)) continue;
-    // A diagram of the whole run may show other failed writes, which the finding does not cite.
+    // Skip the failed writes that the finding does not cite. A diagram of the whole run may show those too.
     const handler = links.listReceivers(request).find(({ isWitness }) => isWitness);
     if (handler === undefined) continue;
     writers.add(handler);
@@ -21,7 +21,10 @@ export function listFailedWriters({ readsFailedWrite }: Failure, run: Run, links
   return [...writers];
 }
 
-/** Returns the writers' stores and messages, which a listing must not replace with the reader's own. */
+/**
+ * Returns the lines in which the failed writes stored state or sent data. The read may have run the same
+ * statements, and a listing shows each statement once, so these lines must be added explicitly.
+ */
 export function listFailedWriteEffects(failure: Failure, folds: FoldCache, links: Links): Site[] {
   const { run } = folds.focus;
   return listFailedWriters(failure, run, links).flatMap((execution) => {

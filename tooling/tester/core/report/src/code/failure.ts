@@ -21,6 +21,7 @@ import {
 import { formatSource } from "../format.ts";
 import { findFaultyStep } from "./marks.ts";
 
+/** A value waited at `node` between two times, until the node sent it on in `message`. */
 export interface Delay {
   readonly node: string;
   readonly from: Nanoseconds;
@@ -35,10 +36,11 @@ export interface Failure {
   /** The id of the last message that contained a lost value, if the node then stopped resending it. */
   readonly lastAttempt?: number | undefined;
   /**
-   * If the nodes fell silent after a loss, when the fault ended. A retry could have succeeded from then on.
+   * The time at which the fault ended, if the nodes stopped sending after a loss. A retry could have
+   * succeeded from then on.
    */
   readonly healedAt?: Nanoseconds | undefined;
-  /** If a value was late because it waited inside a node, that wait and the message that ended it. */
+  /** The wait inside a node that made a value late, if there was one. */
   readonly delay?: Delay | undefined;
   /** Whether a read saw a write that was reported as failed. */
   readonly readsFailedWrite?: boolean;
@@ -83,7 +85,10 @@ function findCitedTopology({ story }: Finding, run: Run): number | undefined {
   return deliveries.find(({ message }) => typeOf(message) === "topology")?.message.id;
 }
 
-/** The steps of a missed latency are the route of one value. The marked step ended its longest wait. */
+/**
+ * Returns the longest wait of a late value. For a missed latency limit, the steps are that value's route, and
+ * the root-cause step is the send that ended the wait.
+ */
 function findDelay(steps: readonly StoryStep[], run: Run): Delay | undefined {
   const sent = run.messages.get(steps.find(({ isRootCause }) => isRootCause)?.message ?? -1);
   if (sent === undefined) return undefined;

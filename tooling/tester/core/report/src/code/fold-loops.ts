@@ -1,4 +1,12 @@
-/** Folds loops and repeated calls, so that each line is listed in the iteration relevant to the failure. */
+/**
+ * Folds an execution's loops and repeated calls, so that a listing shows each statement once. A statement
+ * that ran several times has several *visits*, and we choose the visit that is relevant to the failure:
+ *
+ *     1. Drop the loop iterations that concern other keys, values or peers.
+ *     2. Find the *anchor*: the most relevant line, such as the one that sent a cited message.
+ *     3. Find the *pivot*: a line in the loop iteration to show. If the anchor is in a loop, it is the pivot.
+ *     4. For every other statement, choose the visit that is nearest to the pivot.
+ */
 import type { FailureSubject } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, Execution, Run } from "@gossip-glomers/trace";
 import { keepSubjectIterations } from "./follow-subject.ts";
@@ -17,6 +25,7 @@ import {
   toFoldKey,
 } from "./lines.ts";
 
+/** The facts about a failure that decide which loop iterations are relevant. */
 export interface Focus {
   readonly run: Run;
   readonly subject: FailureSubject;
@@ -26,10 +35,11 @@ export interface Focus {
    * The node that sent the wrong reply. If the code loops over peers, we list the iteration for this node.
    */
   readonly replier: string | undefined;
-  /** The message of the marked step. */
+  /** The id of the root-cause step's message, which the diagram marks. */
   readonly marked: number | undefined;
 }
 
+/** Some of the lines of one execution. */
 export interface Excerpt {
   readonly execution: Execution;
   /** In the order in which they ran. */
@@ -37,32 +47,23 @@ export interface Excerpt {
   readonly tree: LineTree;
 }
 
-/** @param proposed - a line whose iteration must be listed */
+/** @param proposed - a line whose iteration must be listed. It becomes the anchor. */
 export function foldLoops(
   execution: Execution,
   tree: LineTree,
   focus: Focus,
   proposed?: ExecutedLine,
 ): Excerpt {
-  const { run, subject, cited, marked, replier } = focus;
-  const isMarked = (line: ExecutedLine): boolean => line.messages.some((id) => id === marked);
-  const isPinned = (line: ExecutedLine): boolean =>
-    line === proposed || isSuspect(line) || isProven(line) || isInInterference(line) || isMarked(line);
-  const isCited = (line: ExecutedLine): boolean => line.messages.some((id) => cited.includes(id));
   const statements = listStatements(execution);
-  const onSubject = keepSubjectIterations(statements, tree, subject, run, statements.filter(isPinned));
-  const lost = onSubject.filter((line) => isCited(line) && line.messages.some((id) => run.drops.has(id)));
-  const forReplier = keepSubjectIterations(onSubject, tree, { value: `"${replier}"` }, run, [
-    ...onSubject.filter(isPinned),
-    ...lost,
-  ]);
-  const lines = execution.node === replier ? onSubject : forReplier;
+  const lines = keepRelevantIterations(execution, statements, tree, focus, proposed);
   const anchor = proposed ?? findAnchor(execution, lines, focus);
   if (anchor === undefined) return { execution, lines: [], tree };
+
   // An interference is often harmless, so prefer the iteration that the diagram marks.
+  const isMarked = (line: ExecutedLine): boolean => hasMarkedMessage(line, focus);
   const isOnlyInterference = anchor !== proposed && isInInterference(anchor) && !isProven(anchor);
-  const pivot =
-    (isOnlyInterference ? lines.findLast(isMarked) : undefined) ?? findPivot(lines, anchor, cited);
+  const markedPivot = isOnlyInterference ? lines.findLast(isMarked) : undefined;
+  const pivot = markedPivot ?? findPivot(lines, anchor, focus.cited);
   const isRequired = (line: ExecutedLine): boolean =>
     isNamed(line) || isInInterference(line) || isMarked(line);
   const required = [anchor, pivot, ...lines.filter(isRequired)];
@@ -72,6 +73,35 @@ export function foldLoops(
   const isListable = (line: ExecutedLine): boolean =>
     listable.has(line) || (line.role === "minor" && line.action === "check");
   return { execution, tree, lines: execution.lines.filter((line) => shown.has(line) && isListable(line)) };
+}
+
+function hasMarkedMessage(line: ExecutedLine, { marked }: Focus): boolean {
+  return line.messages.some((id) => id === marked);
+}
+
+/** Drops the iterations for other keys or values, and then those for peers other than the replying node. */
+function keepRelevantIterations(
+  execution: Execution,
+  statements: readonly ExecutedLine[],
+  tree: LineTree,
+  focus: Focus,
+  proposed: ExecutedLine | undefined,
+): readonly ExecutedLine[] {
+  const { run, subject, cited, replier } = focus;
+  const isPinned = (line: ExecutedLine): boolean =>
+    line === proposed ||
+    isSuspect(line) ||
+    isProven(line) ||
+    isInInterference(line) ||
+    hasMarkedMessage(line, focus);
+  const onSubject = keepSubjectIterations(statements, tree, subject, run, statements.filter(isPinned));
+  if (execution.node === replier) return onSubject;
+
+  const lostSends = onSubject.filter(
+    ({ messages }) => messages.some((id) => cited.includes(id)) && messages.some((id) => run.drops.has(id)),
+  );
+  const pinned = [...onSubject.filter(isPinned), ...lostSends];
+  return keepSubjectIterations(onSubject, tree, { value: `"${replier}"` }, run, pinned);
 }
 
 /**
@@ -87,12 +117,16 @@ function chooseVisits(
   const shown = new Set<ExecutedLine>();
   const entered = new Set<Subtree>();
   function show(line: ExecutedLine): void {
-    for (const each of [line, ...tree.listContext(line)]) shown.add(each).add(tree.getRest(each) ?? each);
+    for (const each of [line, ...tree.listContext(line)]) {
+      shown.add(each);
+      const continuation = tree.getContinuation(each);
+      if (continuation !== undefined) shown.add(continuation);
+    }
     for (const subtree of tree.listSubtrees(line)) entered.add(subtree);
   }
-  const listNew = (line: ExecutedLine): Subtree[] =>
+  const listUnentered = (line: ExecutedLine): Subtree[] =>
     tree.listSubtrees(line).filter((each) => !entered.has(each));
-  // Of concurrent calls, such as one for each peer, follow only one. The others' lines would interrupt it.
+  // If calls ran concurrently, such as one per peer, show only one, because their lines would interleave.
   const isConcurrent = (subtree: Subtree): boolean =>
     [...entered].some((other) => other.key === subtree.key && interleave(subtree, other));
 
@@ -102,22 +136,24 @@ function chooseVisits(
     if (visits.some((line) => shown.has(line))) continue;
     const candidates = visits.some(hasFact)
       ? visits.filter(hasFact)
-      : visits.filter((line) => !listNew(line).some(isConcurrent));
-    const byDistance = Map.groupBy(candidates, (line) => listNew(line).length);
-    const picked = pickVisit(byDistance.get(Math.min(...byDistance.keys())) ?? [], visits);
+      : visits.filter((line) => !listUnentered(line).some(isConcurrent));
+    // Prefer the visits that add the fewest calls and iterations to the listing.
+    const byAddedCount = Map.groupBy(candidates, (line) => listUnentered(line).length);
+    const cheapest = byAddedCount.get(Math.min(...byAddedCount.keys())) ?? [];
+    const picked = pickVisit(cheapest, visits);
     if (picked !== undefined) show(picked);
   }
   return shown;
 }
 
-/** Whether `subtree` waited, and overlapped in time with `other` without being a part of it. */
+/** Whether a call or iteration waited, and overlapped in time with `other` without being a part of it. */
 function interleave({ lines }: Subtree, other: Subtree): boolean {
   const [first] = lines;
   const last = lines.at(-1);
   if (first === undefined || last === undefined) return false;
   const isUninterrupted = first.segment !== undefined && first.segment === last.segment;
   if (isUninterrupted || other.lines.includes(first)) return false;
-  // A call whose request was lost may have no later lines, but it has not ended.
+  // A call whose request was lost may have no later lines. Treat it as still running.
   const isPending = other.lines.some(
     ({ messages, arrivals }) => messages.length > 0 && arrivals === undefined,
   );
@@ -128,8 +164,8 @@ function interleave({ lines }: Subtree, other: Subtree): boolean {
 }
 
 /**
- * Returns a function that chooses which execution ("visit") of a repeated line to list. It takes the
- * candidate nearest to `pivot`.
+ * Returns a function that picks the candidate nearest to `pivot`, on the side that is in the pivot's
+ * iteration.
  */
 function createVisitPicker(lines: readonly ExecutedLine[], pivot: ExecutedLine) {
   const indexes = new Map(lines.map((line, index) => [line, index]));
@@ -189,6 +225,7 @@ function findAnchor(
   // After a crash, pick the line that sent the blamed message, or else the last executed line.
   const ids = crashedAt === null ? cited : cited.filter((id) => id === marked);
   const senders = ids.flatMap((id) => lines.filter(({ messages }) => messages.includes(id)));
+  // If the reply was late, pick the cause of the delay: a lost request, or else the longest wait.
   if (lines.some(repliesLate)) {
     const isLost = (id: number): boolean => run.drops.has(id) && cited.includes(id);
     const delay = senders.find(({ messages }) => messages.some(isLost)) ?? findLongestWait(lines);

@@ -1,6 +1,8 @@
 /**
- * Selects and describes the lines of an interference: one execution read some state and waited, another
- * changed that state, and the first then carried on.
+ * Selects and describes the lines of an *interference*, a race between two executions on one node. The first
+ * read some state and waited, the second changed that state, and the first then continued with its stale
+ * view. If the recording shows that this did harm, the harmful line is the *culprit*, and the three lines
+ * together are a `Misuse`.
  */
 import {
   bodyField,
@@ -22,23 +24,23 @@ import type { Site } from "./links.ts";
 const PRECONDITION_FAILED = 22;
 
 /**
- * Returns the lines of both executions that accessed the state or waited, with the inputs and effects
- * in their calls.
+ * Returns the lines that accessed the state or waited, in both executions. From the same function calls, also
+ * returns the inputs of those lines, writes to state, and cited messages.
  */
 export function listInterference(executions: readonly Execution[], folds: FoldCache): Site[] {
   const { run, cited } = folds.focus;
   const involved = executions.filter(({ lines }) => lines.some(isInInterference));
   return involved.flatMap((execution) => {
     const folded = folds.fold(execution);
-    const labelled = folded.lines.filter(isInInterference);
-    const inputs = folded.slice(labelled);
-    const calls = new Set(labelled.flatMap((line) => folded.tree.listCalls(line)));
-    const matters = (line: ExecutedLine): boolean => {
+    const accesses = folded.lines.filter(isInInterference);
+    const inputs = folded.slice(accesses);
+    const calls = new Set(accesses.flatMap((line) => folded.tree.listCalls(line)));
+    const isRelevant = (line: ExecutedLine): boolean => {
       const call = folded.tree.getCall(line);
       const isCited = exchangesData(line, run) && line.messages.some((id) => cited.includes(id));
       return call !== undefined && calls.has(call) && (inputs.has(line) || writesState(line) || isCited);
     };
-    const sites = folded.lines.filter(matters).map((line) => ({ execution, line }));
+    const sites = folded.lines.filter(isRelevant).map((line) => ({ execution, line }));
     return sites.filter((site) => isInInterference(site.line) || !isBoilerplate(site, run));
   });
 }
@@ -69,7 +71,9 @@ export function findCulprit(
   return inputs.includes(culprit) || (isStore && inputs.some(readsState)) ? culprit : undefined;
 }
 
-/** A rejected cas does not count if a later one on that key succeeded, as in a retry loop. */
+/**
+ * Whether the execution's last cas on some key was rejected. Earlier rejections are normal in a retry loop.
+ */
 function endsWithRejectedCas({ lines }: Execution, run: Run): boolean {
   const exchanged = lines.flatMap(({ messages }) => messages).flatMap((id) => run.messages.get(id) ?? []);
   const requests = exchanged.filter((sent) => isService(sent.dest) && bodyField(sent, "type") === "cas");
@@ -105,12 +109,12 @@ export function findMisuse(
 
 /** Returns the sentence that a report adds to the failure's cause. */
 export function describeMisuseAsCause({ node, wait, otherWrite, culprit }: Misuse): string {
-  return `While ${node} waited at ${formatSource(wait)}, ${locate(otherWrite, wait)} changed the same state, so ${locate(culprit, wait)} went wrong.`;
+  return `While ${node} waited at ${formatSource(wait)}, ${formatLocation(otherWrite, wait)} changed the same state, so ${formatLocation(culprit, wait)} went wrong.`;
 }
 
 /** Returns the note beside the marked line. */
 export function describeMisuse({ wait, otherWrite, culprit }: Misuse): string {
-  return `While this code waited at ${locate(wait, culprit)}, other code changed the same state at ${locate(otherWrite, culprit)}.`;
+  return `While this code waited at ${formatLocation(wait, culprit)}, other code changed the same state at ${formatLocation(otherWrite, culprit)}.`;
 }
 
 /** Like `describeMisuse`, for a listing beneath a diagram. Returns "" if there is no misuse. */
@@ -127,7 +131,7 @@ export function describeListedMisuse(
   return isInDiagram ? note : `${note} The diagram shows other moments of this run.`;
 }
 
-/** Names the file only if it is not that of `reference`. */
-function locate({ file, line }: ExecutedLine, reference: ExecutedLine): string {
+/** Formats a line's location. Omits the file name if `reference` is in the same file. */
+function formatLocation({ file, line }: ExecutedLine, reference: ExecutedLine): string {
   return file === reference.file ? `line ${line}` : `${file.split("/").at(-1)}:${line}`;
 }

@@ -1,6 +1,9 @@
 /**
- * Arranges the selected lines as rows, for the terminal and the page. On each node, the rows are in the order
- * in which they ran. So an execution is split into several passages if another one ran while it waited.
+ * Arranges the selected lines as rows, for the terminal and the page.
+ *
+ * On each node, rows are sorted by `order`, the sequence number of an executed line. A *passage* is a
+ * sequence of rows from one execution. If another execution ran while the first was waiting, the first is
+ * split into several passages, and the line that waited may appear in two of them.
  */
 import type { ExecutedLine, Execution, RunCode } from "@gossip-glomers/trace";
 import { placeArrivals } from "./arrivals.ts";
@@ -13,12 +16,12 @@ export interface Passage {
   readonly isResumed: boolean;
   /** The `order` of the first row. */
   readonly start: number;
-  /** Whether no later passage shows it. */
+  /** Whether this is the execution's last passage. */
   readonly isLast: boolean;
   /** The function of the first row. Empty if it is anonymous or unknown. */
   readonly functionName: string;
   readonly rows: readonly Row[];
-  /** The orders of the nearest rows of other executions, which separate this passage from its neighbours. */
+  /** The passage covers the execution's lines whose `order` is between these two values, both exclusive. */
   readonly bounds: readonly [number, number];
 }
 
@@ -52,13 +55,15 @@ export function layOut(excerpts: readonly Excerpt[], code: RunCode): Passage[] {
     const others = excerpts.filter(
       (other) => other !== excerpt && other.execution.node === excerpt.execution.node,
     );
-    const foreign = others.flatMap((other) => listEntries(other, excerpts)).map(({ part }) => getOrder(part));
-    return splitIntoPassages(excerpt, listEntries(excerpt, excerpts), foreign, code);
+    const otherOrders = others
+      .flatMap((other) => listEntries(other, excerpts))
+      .map(({ part }) => getOrder(part));
+    return splitIntoPassages(excerpt, listEntries(excerpt, excerpts), otherOrders, code);
   });
   return passages.sort((a, b) => a.start - b.start);
 }
 
-/** Returns the recorded lines that a passage stands for, including those that the listing omits. */
+/** Returns all recorded lines in a passage's range, including those that the listing omits. */
 export function listRecordedLines({ excerpt, bounds: [from, to] }: Passage): ExecutedLine[] {
   return excerpt.execution.lines.filter((line) => from < getOrder(line) && getOrder(line) < to);
 }
@@ -84,6 +89,11 @@ function getOrder(line: ExecutedLine | undefined): number {
   return line?.order ?? 0;
 }
 
+/**
+ * Returns an excerpt's entries in order. A line is split in two if another listed line ran while it waited.
+ *
+ * @param cuts - further values of `order` at which a waiting line must be split
+ */
 function listEntries(
   { execution, lines, tree }: Excerpt,
   all: readonly Excerpt[],
@@ -95,13 +105,14 @@ function listEntries(
   const entries = lines.flatMap((line): Entry[] => {
     const end = line.resumption?.order ?? 0;
     const isDuringWait = (order = 0): boolean => getOrder(line) < order && order < end;
-    // A result may stand above the lines that computed it, but a message must not precede the wait.
+    // The functions that this line called do not split it, unless it sent a message after they had run. That
+    // message would otherwise appear too early.
     const sendsLate = (line.resumption?.messages.length ?? 0) > 0;
-    const overtakes = (other: ExecutedLine): boolean =>
+    const ranDuringWait = (other: ExecutedLine): boolean =>
       (isDuringWait(other.order) || isDuringWait(other.resumption?.order)) &&
       (sendsLate || !tree.listAncestors(other).includes(line));
-    const isOvertaken = end > 0 && (cuts.some(isDuringWait) || onNode.some(overtakes));
-    return isOvertaken ? splitLine(line) : [{ line, part: line, isFinal: true }];
+    const wasInterleaved = end > 0 && (cuts.some(isDuringWait) || onNode.some(ranDuringWait));
+    return wasInterleaved ? splitLine(line) : [{ line, part: line, isFinal: true }];
   });
   return entries.sort((a, b) => getOrder(a.part) - getOrder(b.part));
 }
@@ -111,8 +122,8 @@ function splitLine(line: ExecutedLine): Entry[] {
   const { resumption, waited, isFalse, logged: _, ...fields } = line;
   const lateValues = line.values.filter(({ name }) => resumption?.values.includes(name));
   const firstLate = line.messages.findIndex((id) => resumption?.messages.includes(id));
-  const hasNews = lateValues.length > 0 || firstLate >= 0 || line.interference?.includes("resumes");
-  if (resumption === undefined || !hasNews) return [{ line, part: line, isFinal: true }];
+  const hasLateEffect = lateValues.length > 0 || firstLate >= 0 || line.interference?.includes("resumes");
+  if (resumption === undefined || !hasLateEffect) return [{ line, part: line, isFinal: true }];
   const earlyCount = firstLate < 0 ? line.messages.length : firstLate;
   const before = {
     ...line,
@@ -135,15 +146,15 @@ function splitLine(line: ExecutedLine): Entry[] {
   ];
 }
 
-/** @param foreign - the orders of the rows of other executions on the node */
+/** @param otherOrders - the `order` of each row that belongs to another execution on the node */
 function splitIntoPassages(
   excerpt: Excerpt,
   entries: readonly Entry[],
-  foreign: readonly number[],
+  otherOrders: readonly number[],
   code: RunCode,
 ): Passage[] {
   const isInterrupted = (from: number, to: number): boolean =>
-    foreign.some((order) => from < order && order < to);
+    otherOrders.some((order) => from < order && order < to);
   const parts = entries.map(({ part }) => part);
   const startsPassage = (index: number): boolean =>
     index === 0 || isInterrupted(getOrder(parts[index - 1]), getOrder(parts[index]));
@@ -172,9 +183,10 @@ function splitIntoPassages(
     passages.at(-1)?.push(...listArrivalRows(index), { kind: "line", ...entry, ...nesting, part, hasGap });
   }
   passages.at(-1)?.push(...listArrivalRows(entries.length));
+  // Each passage ends at the last row of another execution before the next passage.
   const cuts = passages
     .slice(1)
-    .map((rows) => Math.max(...foreign.filter((order) => order < getStart(rows))));
+    .map((rows) => Math.max(...otherOrders.filter((order) => order < getStart(rows))));
   return passages.map((rows, index) => ({
     excerpt,
     rows,

@@ -1,4 +1,7 @@
-/** Classifies the lines of an execution. */
+/**
+ * Predicates and keys for executed lines. An `ExecutedLine` is one *visit* of a statement: a statement in a
+ * loop has one visit per iteration. `trace/execution.ts` in the `trace` package documents the fields.
+ */
 import {
   ENVELOPE_FIELDS,
   type ExecutedLine,
@@ -7,6 +10,7 @@ import {
   isExactRecord,
   isSameText,
   Journal,
+  type LineFact,
   type Run,
   typeOf,
 } from "@gossip-glomers/trace";
@@ -14,19 +18,15 @@ import { formatSource } from "../format.ts";
 
 /** Returns the lines of an execution without routine ones, such as logging and passed error checks. */
 export function listStatements({ lines }: Execution): readonly ExecutedLine[] {
-  return lines.filter((line) => {
-    const isRoutine = line.role === "plumbing" || line.role === "minor";
-    return (
-      !isRoutine ||
-      isNamed(line) ||
-      isInInterference(line) ||
-      printsText(line) ||
-      hasFact(line) ||
-      line.messages.length > 0 ||
-      line.waited !== undefined ||
-      (line.role === "minor" && line.logged !== undefined)
-    );
-  });
+  return lines.filter((line) => !isRoutine(line));
+}
+
+function isRoutine(line: ExecutedLine): boolean {
+  if (line.role !== "plumbing" && line.role !== "minor") return false;
+  const isEvidence = isNamed(line) || isInInterference(line) || printsText(line) || hasFact(line);
+  const communicates = line.messages.length > 0 || line.waited !== undefined;
+  const hasLogOutput = line.role === "minor" && line.logged !== undefined;
+  return !isEvidence && !communicates && !hasLogOutput;
 }
 
 /** Returns a key shared by all visits of a statement. A listing shows one visit per key. */
@@ -51,18 +51,22 @@ export function isSetup({ message, at }: Execution, run: Run): boolean {
   return handled !== undefined && ["init", "topology"].includes(typeOf(handled) ?? "");
 }
 
+/** Whether the value that the reply lacks was still present after this assignment. */
 export function keepsValue({ effect }: ExecutedLine): boolean {
   return effect === "keeps";
 }
 
+/** Returns the `order` of an execution's first line, by which executions can be sorted. */
 export function getStart({ lines }: Execution): number {
   return lines[0]?.order ?? 0;
 }
 
+/** Whether a step of the story points to this line. */
 export function isNamed({ visits }: ExecutedLine): boolean {
   return visits.length > 0;
 }
 
+/** Whether the recorder noted a problem at this line, such as a stall or a missing reply. */
 export function hasFact({ facts }: ExecutedLine): boolean {
   return facts.length > 0;
 }
@@ -83,10 +87,12 @@ export function printsText(line: ExecutedLine): boolean {
   return line.printsText === true;
 }
 
+/** Whether the line removed the missing value from the state that the reply was built from. */
 export function erasesValue({ effect }: ExecutedLine): boolean {
   return effect === "erases";
 }
 
+/** Whether the line removed the missing value from other state, such as a queue. */
 export function removesValue({ effect }: ExecutedLine): boolean {
   return effect === "removes";
 }
@@ -95,6 +101,7 @@ export function lowersCount({ effect }: ExecutedLine): boolean {
   return effect === "lowers";
 }
 
+/** Whether the line ran in the loop iteration in which a background worker may have lost the value. */
 export function isInSuspectTurn(line: ExecutedLine): boolean {
   return line.isInSuspectTurn === true;
 }
@@ -108,6 +115,7 @@ export function stopsResending(line: ExecutedLine): boolean {
   return line.stopsResending === true;
 }
 
+/** Whether the line took part in an interference (see `interference.ts`). */
 export function isInInterference({ interference }: ExecutedLine): boolean {
   return interference !== undefined;
 }
@@ -121,6 +129,7 @@ export function isProven(line: ExecutedLine): boolean {
   return isNamed(line) || isStalled(line) || delaysValue(line) || erasesValue(line) || stopsResending(line);
 }
 
+/** Whether a type assertion or a JSON conversion dropped data at this line. */
 export function losesData({ facts }: ExecutedLine): boolean {
   return facts.some(
     ({ kind }) => kind === "assertion-fails" || kind === "not-decoded" || kind === "not-encoded",
@@ -145,10 +154,19 @@ export function changesState(line: ExecutedLine): boolean {
   return writesState(line) && line.values.some(({ before }) => before !== undefined);
 }
 
+/** Returns the fact that a line recorded the lost value as delivered to a peer, if there is one. */
+export function findSettlingFact(
+  executions: readonly Execution[],
+): Extract<LineFact, { kind: "settles" }> | undefined {
+  const facts = executions.flatMap(({ lines }) => lines.flatMap((line) => line.facts));
+  return facts.find((fact) => fact.kind === "settles");
+}
+
 type Value = ExecutedLine["values"][number];
 
 /**
- * Returns the value that a write left in a variable or a field. It may be named after an alias or an element.
+ * Returns the value that a write left in the variable or field `state`. The recorder may have named the value
+ * after an alias or an element, so fall back to the only value that the line replaced.
  */
 export function findStored({ values, writes }: ExecutedLine, state: string): Value | undefined {
   const whole = values.find(({ name }) => name.replace(/^\w+\./, ".") === state);
@@ -156,8 +174,8 @@ export function findStored({ values, writes }: ExecutedLine, state: string): Val
 }
 
 /**
- * Whether a read shows another value than a write left. A lookup such as `item = items.get(key)` shows only
- * its result, which must then occur in the stored value.
+ * Whether the value that a line read differs from the `stored` one. A lookup such as `item = items.get(key)`
+ * records only its result, so we check whether the stored value contains that result.
  */
 export function contradicts({ values, assigns }: ExecutedLine, stored: Value | undefined): boolean {
   if (stored === undefined) return false;

@@ -1,6 +1,6 @@
 /**
- * Chooses the line to mark. Users assume that a marked line is the bug, so we mark only lines that went
- * wrong.
+ * Decides whether a story's root-cause step proves a line of code wrong. Users assume that a marked line is
+ * the bug, so a step whose line merely sent a message does not qualify.
  */
 import type { Phrase, Story, StoryStep } from "@gossip-glomers/diagnostics";
 

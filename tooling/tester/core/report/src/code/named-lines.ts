@@ -7,8 +7,9 @@ import { hasFact, isNamed, precedesRegistration } from "./lines.ts";
 const PRECEDING_LINES = 3;
 
 /**
- * Keeps the lines that the story names, a few lines before each, and earlier lines with recorded facts. Also
- * keeps the start-up line before a missing handler's registration. If the story names no line, keeps everything.
+ * Keeps the lines that the story's steps point to, a few lines before each, and earlier lines with recorded
+ * problems. If a handler was missing, also keeps the line that start-up had reached. If the story points to
+ * no line, keeps everything.
  */
 export function keepNamedLines(excerpts: readonly Excerpt[]): readonly Excerpt[] {
   const naming = excerpts.filter(({ lines }) => lines.some(isNamed));

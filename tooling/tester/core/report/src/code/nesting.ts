@@ -1,13 +1,16 @@
-/** Indents each listed line by its calls and blocks, and says where a function's lines begin. */
+/**
+ * Indents the lines of a listing: with spaces for each enclosing block, and with a bar for each enclosing
+ * call. Also adds a heading, such as "in flush" or "back in main", where the function changes.
+ */
 import type { ExecutedLine, Execution, RunCode } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
 import { measureDepths, quoteSource } from "./describe-code.ts";
 import type { Excerpt } from "./fold-loops.ts";
-import type { TreeCall } from "./line-tree.ts";
+import type { LineTree, TreeCall } from "./line-tree.ts";
 
 const BLOCK_INDENT = "  ";
 const CALL_INDENT = "│ ";
-/** A wider margin would leave no room for code in 80 columns, so it keeps only its bars. */
+/** A wider margin would leave no room for code in 80 columns, so we reduce it to its bars. */
 const MAX_MARGIN_COLUMNS = 12;
 
 export interface Nesting {
@@ -23,6 +26,45 @@ export function nestLines(
   startsPassage: (index: number) => boolean,
   code: RunCode,
 ): Nesting[] {
+  const placements = placeLines(lines, tree, code);
+  const isDeep = [...placements.values()].some(({ margin }) => margin.length > MAX_MARGIN_COLUMNS);
+  const begunCalls = new Set<TreeCall | undefined>();
+  return lines.map((line, index) => {
+    const { caller, margin: fullMargin = "", blockIndent = "" } = placements.get(line) ?? {};
+    const margin = isDeep ? compressMargin(fullMargin) : fullMargin;
+    const call = tree.getCall(line);
+    const hasBegun = begunCalls.has(call);
+    begunCalls.add(call);
+
+    const above = startsPassage(index) ? undefined : lines[index - 1];
+    let text: string | null = null;
+    if (above !== undefined && execution.calls === undefined) {
+      text = describeThread(line, above, execution);
+    } else if (above !== undefined && call?.name !== undefined) {
+      const containsAbove = tree.listCalls(above).includes(call);
+      // A call resumes after unrelated rows, or has its first row after those of a function that it called.
+      if (hasBegun !== containsAbove) text = describeReturn(call);
+      else if (!hasBegun) text = describeEntry(call, caller, above, code);
+    }
+    const heading = text === null ? null : { indent: margin, text };
+    return { indent: margin + blockIndent, heading };
+  });
+}
+
+interface Placement {
+  /** The nearest listed line that led to this line's call. */
+  readonly caller: ExecutedLine | undefined;
+  /** The indentation of the whole call. */
+  readonly margin: string;
+  /** The indentation of the line within its call. */
+  readonly blockIndent: string;
+}
+
+function placeLines(
+  lines: readonly ExecutedLine[],
+  tree: LineTree,
+  code: RunCode,
+): ReadonlyMap<ExecutedLine, Placement> {
   const getRecordedCall = (line: ExecutedLine): TreeCall | undefined =>
     line.call === undefined ? undefined : tree.getCall(line);
   const depths = new Map<ExecutedLine, number>();
@@ -31,45 +73,26 @@ export function nestLines(
     for (const [index, line] of inCall.entries()) depths.set(line, measured[index] ?? 0);
   }
 
-  const callers = new Map<ExecutedLine, ExecutedLine | undefined>();
-  const margins = new Map<ExecutedLine, string>();
-  const indentBlocks = (line: ExecutedLine): string => BLOCK_INDENT.repeat(depths.get(line) ?? 0);
+  const placements = new Map<ExecutedLine, Placement>();
   for (const line of lines) {
-    const isListedCaller = (other: ExecutedLine): boolean => margins.has(other) && other.call !== line.call;
+    const isListedCaller = (other: ExecutedLine): boolean =>
+      placements.has(other) && other.call !== line.call;
     const caller = getRecordedCall(line) && tree.listAncestors(line).find(isListedCaller);
-    callers.set(line, caller);
-    margins.set(
-      line,
-      caller === undefined ? "" : `${margins.get(caller)}${indentBlocks(caller)}${CALL_INDENT}`,
-    );
+    const outer = caller && placements.get(caller);
+    const margin = outer === undefined ? "" : outer.margin + outer.blockIndent + CALL_INDENT;
+    placements.set(line, { caller, margin, blockIndent: BLOCK_INDENT.repeat(depths.get(line) ?? 0) });
   }
-  const isDeep = [...margins.values()].some(({ length }) => length > MAX_MARGIN_COLUMNS);
-
-  const begun = new Set<TreeCall | undefined>();
-  return lines.map((line, index) => {
-    const call = tree.getCall(line);
-    const caller = callers.get(line);
-    const fullMargin = margins.get(line) ?? "";
-    const margin = isDeep
-      ? fullMargin.trimStart().replace(/ +/g, " ").slice(0, MAX_MARGIN_COLUMNS)
-      : fullMargin;
-    const above = startsPassage(index) ? undefined : lines[index - 1];
-    const hasBegun = begun.has(call);
-    begun.add(call);
-    let text: string | null = null;
-    if (above !== undefined && execution.calls === undefined) {
-      text = describeThread(line, above, execution);
-    } else if (above !== undefined && call?.name !== undefined) {
-      const isOpen = tree.listCalls(above).includes(call);
-      if (hasBegun !== isOpen) text = describeReturn(call);
-      else if (!hasBegun) text = describeEntry(call, caller, above, code);
-    }
-    const heading = text === null ? null : { indent: margin, text };
-    return { indent: margin + indentBlocks(line), heading };
-  });
+  return placements;
 }
 
-/** Returns null if the function directly follows its caller, and has no name that the caller's row lacks. */
+function compressMargin(margin: string): string {
+  return margin.trimStart().replace(/ +/g, " ").slice(0, MAX_MARGIN_COLUMNS);
+}
+
+/**
+ * Returns the heading for a call's first row. Returns null if the row above is the caller, and either names
+ * the function or calls an anonymous one.
+ */
 function describeEntry(
   { name }: TreeCall,
   caller: ExecutedLine | undefined,
@@ -88,9 +111,14 @@ function describeReturn({ name, caller }: TreeCall): string {
   return caller === undefined ? "back in the outer code" : "back in the callback";
 }
 
-/** Without recorded calls, we cannot tell which of several threads with the same code continues the row above. */
+/**
+ * Returns a heading if the thread changes, and several threads ran this line. Without recorded calls, we
+ * cannot tell which of them continues the row above.
+ */
 function describeThread(line: ExecutedLine, above: ExecutedLine, { lines }: Execution): string | null {
-  const isTwin = (other: ExecutedLine): boolean =>
+  const isInOtherThread = (other: ExecutedLine): boolean =>
     other.thread !== line.thread && formatSource(other) === formatSource(line);
-  return above.thread !== line.thread && lines.some(isTwin) ? "in one of several concurrent calls" : null;
+  return above.thread !== line.thread && lines.some(isInOtherThread)
+    ? "in one of several concurrent calls"
+    : null;
 }

@@ -1,4 +1,8 @@
-/** Decides what the replay of a failed run must record, and adds what only the original run can tell. */
+/**
+ * To list the code behind a failure, we replay the run with a recorder. This module plans what the replay
+ * must record. Afterwards, it annotates the recorded executions with facts from the original run, because the
+ * replay ends early.
+ */
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import {
   clientRequests,
@@ -22,8 +26,8 @@ import { isAboutValue } from "./blame.ts";
 import { type Delay, type Failure, listStepMessages } from "./failure.ts";
 import { findRegistrations } from "./registrations.ts";
 
-/** The second run continues this long after the last cited step, so that handlers can finish. */
-const GRACE: Nanoseconds = 1e9;
+/** The replay continues this long after the last cited step, so that handlers can finish. */
+const GRACE_NS: Nanoseconds = 1e9;
 
 /** `RecordingRequest` in the `host` package describes these fields. */
 interface RecordingPlan {
@@ -44,7 +48,10 @@ interface RecordingPlan {
   readonly until: Nanoseconds;
 }
 
-/** The failure must have at least one step. */
+/**
+ * @param failure - must have at least one step
+ * @param isStorm - whether the failure is a message storm. The replay then ends at the last step.
+ */
 export function planRecording(
   failure: Failure,
   run: Run,
@@ -53,7 +60,7 @@ export function planRecording(
 ): RecordingPlan {
   const { steps, subject, unhandled } = failure;
   const storyEnd = Math.max(...steps.map(({ at, arrives }) => arrives ?? at));
-  const until = isStorm ? storyEnd : storyEnd + GRACE;
+  const until = isStorm ? storyEnd : storyEnd + GRACE_NS;
   const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
   const messages = new Set([...cited, ...listIgnoredRequests(run)]);
   if (failure.lastAttempt !== undefined) messages.add(failure.lastAttempt);
@@ -88,6 +95,11 @@ export function planRecording(
   };
 }
 
+/**
+ * Flags the executions that received a cited message, and notes missing or late replies.
+ *
+ * @param notesUnfinishedHandlers - whether to check the reply of a handler that had not ended, too
+ */
 export function annotateExecutions(
   executions: readonly Execution[],
   steps: readonly StoryStep[],
@@ -97,7 +109,7 @@ export function annotateExecutions(
   return executions
     .map((execution) => markWitness(execution, steps, run))
     .map((execution) =>
-      execution.hasEnded || notesUnfinishedHandlers ? markOutcome(execution, run) : execution,
+      execution.hasEnded || notesUnfinishedHandlers ? annotateReplyProblem(execution, run) : execution,
     );
 }
 
@@ -123,7 +135,7 @@ function listIgnoredRequests(run: Run): number[] {
     .flatMap((sameType) => sameType.find((request) => isUnanswered(run, request))?.id ?? []);
 }
 
-function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
+function findReplyProblem(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
   if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) {
     if (hasEnded) return { kind: "no-reply" };
     // The handler may still be running (in JavaScript we can never tell). Report a missing reply only if the
@@ -141,10 +153,10 @@ function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineF
  * Annotates the handler's last line if its reply was missing or late. We look for the reply in the original
  * run, because the replay ends early.
  */
-function markOutcome(execution: Execution, run: Run): Execution {
+function annotateReplyProblem(execution: Execution, run: Run): Execution {
   const request = execution.message === null ? undefined : run.messages.get(execution.message);
   if (request === undefined) return execution;
-  const fact = describeOutcome(run, request, execution.hasEnded);
+  const fact = findReplyProblem(run, request, execution.hasEnded);
   if (fact === null) return execution;
   // Prefer the line that sent the reply. The last executed line may belong to a later timer or callback.
   const replyId = Journal.of(run).replyTo(request)?.id;

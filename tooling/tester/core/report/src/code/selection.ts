@@ -1,4 +1,7 @@
-/** The lines that have been chosen for a listing so far. */
+/**
+ * Collects the lines of a listing. Each line is added with its context: the conditions, loops and callers
+ * around it. Loops are folded, so a listing normally shows one run (a *visit*) of each statement.
+ */
 import { type ExecutedLine, type Execution, isSameText } from "@gossip-glomers/trace";
 import type { FoldCache } from "./dependences.ts";
 import type { Excerpt } from "./fold-loops.ts";
@@ -19,6 +22,7 @@ export class Selection {
   readonly #executions = new Set<Execution>();
   readonly #lines = new Set<ExecutedLine>();
   readonly #sites: Site[] = [];
+  /** The statements that are already listed, by `toFoldKey` and `toOutcomeKey`. */
   readonly #keys = new Set<string>();
 
   constructor(folds: FoldCache) {
@@ -50,7 +54,7 @@ export class Selection {
    */
   fill(sites: readonly Site[], count: number): void {
     const maxSize = this.#lines.size + count;
-    for (const site of [...sites.filter(({ line }) => !onlyPassesOn(line)), ...sites]) {
+    for (const site of [...sites.filter(({ line }) => !onlyMovesData(line)), ...sites]) {
       if (this.#lines.size >= maxSize) return;
       const key = skipsCode(site.line) ? toOutcomeKey(site.line) : toFoldKey(site.line);
       if (!this.#keys.has(key)) this.add(site, maxSize);
@@ -113,7 +117,7 @@ export class Selection {
     }
   }
 
-  /** Adds this very visit of a line, even if folding its loop has dropped it. */
+  /** Adds this exact visit of a line, even if loop folding chose another iteration. */
   #addVisit(site: Site): void {
     this.#folds.include(site.execution, site.line);
     this.add(site);
@@ -146,8 +150,8 @@ export class Selection {
 }
 
 /**
- * Returns the last write, after the first, that changed the variable. Some writes, such as Go's `count++`,
- * record no replaced value, so we also compare each write with the previous one.
+ * Returns the last write that changed the variable, ignoring `writes[0]`. Some writes, such as Go's
+ * `count++`, record no replaced value, so we also compare each write with the previous one.
  */
 function findLastChange(writes: readonly Site[], name: string): Site | undefined {
   const texts = writes.map(({ line }) => findStored(line, name)?.text);
@@ -158,7 +162,8 @@ function findLastChange(writes: readonly Site[], name: string): Site | undefined
   });
 }
 
-function onlyPassesOn(line: ExecutedLine): boolean {
+/** Whether a line only copies, calls or jumps, without sending a message or writing state. */
+function onlyMovesData(line: ExecutedLine): boolean {
   const { action, messages } = line;
   return (
     (action === "copy" || action === "call" || action === "jump") &&

@@ -14,11 +14,11 @@ import type { Links, Site } from "./links.ts";
  * Returns each write that `readers` depend on, followed by the lines that computed its value. Then follows
  * those lines back to earlier writes and message senders.
  *
- * @param isSettled - whether a line needs no further explanation
+ * @param isExplained - whether a line needs no further explanation
  */
 export function listSources(
   readers: readonly Site[],
-  isSettled: (store: Site) => boolean,
+  isExplained: (store: Site) => boolean,
   folds: FoldCache,
   links: Links,
 ): Site[] {
@@ -35,14 +35,15 @@ export function listSources(
   }
   readers.forEach(enqueueStores);
   for (const { execution, line: store } of queue) {
-    if (visited.has(toFoldKey(store)) || isSettled({ execution, line: store })) continue;
+    if (visited.has(toFoldKey(store)) || isExplained({ execution, line: store })) continue;
     if (addsAnotherValue({ execution, line: store }, folds.focus)) continue;
     const folded = folds.fold(execution, store);
     const visits = folded.lines.filter((line) => toFoldKey(line) === toFoldKey(store));
     // If the missing value was still present after this write, the write is not at fault. Do not trace its
     // inputs.
-    for (const line of keepsValue(store) && execution.isWitness ? visits : folded.slice(visits)) {
-      if (visited.has(toFoldKey(line)) || isSettled({ execution, line })) continue;
+    const isHarmless = keepsValue(store) && execution.isWitness;
+    for (const line of isHarmless ? visits : folded.slice(visits)) {
+      if (visited.has(toFoldKey(line)) || isExplained({ execution, line })) continue;
       visited.add(toFoldKey(line));
       sources.push({ execution, line });
       enqueueStores({ execution, line });
@@ -66,19 +67,21 @@ export function listStartOfStoppedTimer(timer: FoldedExecution, folds: FoldCache
   const others = links.listOnNode(timer.execution.node).filter((other) => other !== timer.execution);
   const setup = others.filter((other) => isSetup(other, focus.run));
   const runsEntry = (line: ExecutedLine): boolean => toFoldKey(line) === toFoldKey(entry);
-  if (others.some((other) => other.message === null && !setup.includes(other) && other.lines.some(runsEntry)))
-    return [];
+  const otherTicks = others.filter((other) => other.message === null && !setup.includes(other));
+  if (otherTicks.some(({ lines }) => lines.some(runsEntry))) return [];
   const { blocks } = outline.locate(entry);
+  const callbackName = timer.tree.getCall(entry)?.name ?? "";
   return setup.flatMap((execution) => {
     const { lines } = folds.fold(execution);
     // If the timer is a background loop, include the setup lines that its thread ran before reaching the
     // loop.
     const thread = lines.find(runsEntry)?.thread;
-    const starts = (line: ExecutedLine): boolean =>
-      outline.mentions(line, entry) ||
-      outline.locate(line).names.has(timer.tree.getCall(entry)?.name ?? "") ||
-      (line.file === entry.file && blocks.includes(line.line)) ||
-      (thread !== undefined && line.thread === thread);
-    return lines.filter(starts).map((line) => ({ execution, line }));
+    const startsTimer = (line: ExecutedLine): boolean => {
+      const namesCallback = outline.mentions(line, entry) || outline.locate(line).names.has(callbackName);
+      const enclosesCallback = line.file === entry.file && blocks.includes(line.line);
+      const ranInLoopThread = thread !== undefined && line.thread === thread;
+      return namesCallback || enclosesCallback || ranInLoopThread;
+    };
+    return lines.filter(startsTimer).map((line) => ({ execution, line }));
   });
 }

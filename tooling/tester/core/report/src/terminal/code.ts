@@ -245,7 +245,7 @@ function renderPassage(
       rows.push(palette.dim(gutter + truncate(clean(`${heading.text}:`), measureCodeWidth(gutter, columns))));
     }
     const next = passage.rows[index + 1];
-    const isRepeated = next !== undefined && next.line === passage.excerpt.tree.getRest(row.line);
+    const isRepeated = next !== undefined && next.line === passage.excerpt.tree.getContinuation(row.line);
     if (hasNews || heading !== null || !(isRepeated || quoted.has(formatSource(part))))
       rows.push(
         ...renderLine(part, renderGutter(place, row.indent, markers), { ...notes, facts }, code, style),
