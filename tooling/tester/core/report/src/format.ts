@@ -4,7 +4,7 @@ import { type Nanoseconds, NS_PER_SECOND, type SourceLocation } from "@gossip-gl
 
 export { capitalize, joinWithAnd, pluralize, truncate } from "@gossip-glomers/diagnostics";
 
-/** Enough for a read of a few thousand values. A browser takes seconds to lay out megabytes. */
+/** This limit fits a read of a few thousand values. A browser takes seconds to lay out megabytes. */
 const MAX_VALUE_CHARS = 20_000;
 
 /** Shortens a node's value, which a report otherwise shows in full. */

@@ -79,13 +79,13 @@ const RESEND_GRACE_NS: Nanoseconds = 1e9;
 function findResend({ run, nodes }: RuleContext): ReturnType<RuleCheck> {
   // A partition can drop an acknowledgement, and the sender is then right to resend.
   if (findPartitions(run, nodes).length > 0) return "not-applicable";
-  const ways = traceValueRoutes(run);
+  const routes = traceValueRoutes(run);
   const firstDeliveries = new Map<string, Nanoseconds>();
   for (const message of run.messages.values()) {
     const { id, src, dest, at } = message;
     const deliveredAt = run.deliveries.get(id);
     if (isClient(dest) || deliveredAt === undefined) continue;
-    for (const value of ways.carriedBy(message)) {
+    for (const value of routes.carriedBy(message)) {
       const key = `${src} ${dest} ${value}`;
       const firstDeliveredAt = firstDeliveries.get(key);
       if (firstDeliveredAt === undefined) {

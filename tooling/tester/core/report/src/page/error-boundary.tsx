@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useErrorBoundary, useState } from "preact/hooks";
 
 interface Props {
-  /** Starts the notice, as in "The timeline". */
+  /** The subject of the notice, such as "The timeline". */
   readonly name: string;
   readonly children: ComponentChildren;
 }

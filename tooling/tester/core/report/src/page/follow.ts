@@ -23,17 +23,17 @@ export interface FollowedValue {
 /**
  * Returns null for an empty query.
  *
- * @param ways - the routes of a broadcast or set workload. If null, message bodies are searched instead.
+ * @param routes - the routes of a broadcast or set workload. If null, message bodies are searched instead.
  */
-export function followValue(run: Run, ways: ValueRoutes | null, input: string): FollowedValue | null {
+export function followValue(run: Run, routes: ValueRoutes | null, input: string): FollowedValue | null {
   const query = input.trim();
   if (query === "") return null;
   const value = Number(query);
-  if (ways?.values.includes(value)) {
+  if (routes?.values.includes(value)) {
     return {
       query,
-      messageIds: new Set(ways.messagesWith(value).map(({ id }) => id)),
-      receivedAt: new Map(ways.arrivalsOf(value).map(({ node, at }) => [node, at])),
+      messageIds: new Set(routes.messagesWith(value).map(({ id }) => id)),
+      receivedAt: new Map(routes.arrivalsOf(value).map(({ node, at }) => [node, at])),
     };
   }
   const messageIds = new Set<number>();
@@ -44,8 +44,8 @@ export function followValue(run: Run, ways: ValueRoutes | null, input: string): 
 }
 
 /** Returns the query to follow when a message is clicked: its newest value, or its key and first value. */
-export function suggestQuery(message: SendEvent, ways: ValueRoutes | null): string | null {
-  if (ways !== null) return ways.carriedBy(message).at(-1)?.toString() ?? null;
+export function suggestQuery(message: SendEvent, routes: ValueRoutes | null): string | null {
+  if (routes !== null) return routes.carriedBy(message).at(-1)?.toString() ?? null;
   const { body } = message;
   if (!isExactRecord(body) || !isScalar(body.key)) return null;
   const field = listPayload(body).find(([name, value]) => name !== "key" && isScalar(value));

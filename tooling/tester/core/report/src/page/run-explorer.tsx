@@ -41,7 +41,7 @@ const EVENT_PADDING_NS = 5 * NS_PER_MS;
 interface Props {
   readonly data: PageData;
   readonly run: Run;
-  readonly ways: ValueRoutes | null;
+  readonly routes: ValueRoutes | null;
   /** The value featured at the top of the page. The timeline follows it until the user types another. */
   readonly defaultQuery: string;
   /** The message id of the selected story step. */
@@ -57,13 +57,13 @@ interface Props {
 }
 
 export function RunExplorer(props: Props): JSX.Element {
-  const { data, run, ways, propagation, showsSuccess, selection, onSelect } = props;
+  const { data, run, routes, propagation, showsSuccess, selection, onSelect } = props;
   const tracks = useMemo(
     () => buildTracks(run, data.nodes, data.partitions),
     [run, data.nodes, data.partitions],
   );
   const query = selection.follow ?? props.defaultQuery;
-  const followed = useMemo(() => followValue(run, ways, query), [run, ways, query]);
+  const followed = useMemo(() => followValue(run, routes, query), [run, routes, query]);
   // The window comes from the URL, so it may lie outside the run.
   const span = useMemo(
     () => clampSpan(selection.window ?? chooseInitialSpan(tracks, propagation, showsSuccess), tracks.extent),
@@ -102,7 +102,7 @@ export function RunExplorer(props: Props): JSX.Element {
             />
             <Timeline
               run={run}
-              ways={ways}
+              routes={routes}
               tracks={tracks}
               partitions={data.partitions}
               span={span}

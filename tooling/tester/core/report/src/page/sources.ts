@@ -1,12 +1,14 @@
 /**
- * Gives each message one source line, wherever the page cites it. If a handler returns its reply, the trace
- * can only guess the line, and the recording knows better (`cite-lines.ts`).
+ * Corrects the source lines that the page cites for messages. If a handler returns its reply, the trace may
+ * lack the true line. The recording has it, so we use that, as `cite-lines.ts` does for the terminal.
  */
 import { type Run, type RunCode, type SourceLocation, typeOf } from "@gossip-glomers/trace";
 import { type Context, createContext } from "preact";
 import { formatSource } from "../format.ts";
 
-/** Takes the line that the trace or a story cites for a message. Returns undefined if it is uncertain. */
+/**
+ * Returns the source line of a message, given the line that the trace cites. Returns undefined if uncertain.
+ */
 export type SourceCorrector = (
   message: number,
   cited: SourceLocation | undefined,
@@ -14,7 +16,7 @@ export type SourceCorrector = (
 
 const keepSource: SourceCorrector = (_, cited) => cited;
 
-/** Each run on the page provides its own, because a shrunk run reuses message ids. */
+/** Each run on the page provides its own corrector, because a shrunk run reuses message ids. */
 export const Sources: Context<SourceCorrector> = createContext(keepSource);
 
 /** For a reply whose own line is uncertain, finds the line that returned a recorded reply of the same type. */
@@ -35,7 +37,7 @@ export function createSourceCorrector(run: Run | null, code: RunCode | undefined
   const guesses = new Set<string>();
   for (const { node, lines } of code.executions) {
     for (const { file, line, messages } of lines.filter(({ returnsReply }) => returnsReply)) {
-      // A line also lists the messages that it received.
+      // Skip the messages that the line received, which it lists too.
       for (const id of messages.filter((each) => run.messages.get(each)?.src === node)) {
         recorded.set(id, { file, line });
         const guess = run.messages.get(id)?.source;

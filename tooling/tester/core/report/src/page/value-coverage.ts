@@ -32,7 +32,7 @@ export function reportsMissingValues(findings: readonly Finding[]): boolean {
 }
 
 /** The checker decides which values are missing. Returns null if none is. */
-export function computeCoverage(run: Run, ways: ValueRoutes, allNodes: readonly string[]): Coverage | null {
+export function computeCoverage(run: Run, routes: ValueRoutes, allNodes: readonly string[]): Coverage | null {
   const { history, convergence } = checkSetFull(run).analysis;
   const lastReads = new Map<string | undefined, SetRead>();
   for (const read of history.reads) lastReads.set(run.operationEvents.get(read.completion.index)?.node, read);
@@ -41,7 +41,7 @@ export function computeCoverage(run: Run, ways: ValueRoutes, allNodes: readonly 
     return read === undefined ? [] : [{ node, read, contents: new Set(read.values) }];
   });
 
-  const values = ways.values.map((value) => {
+  const values = routes.values.map((value) => {
     const absence = convergence.missing.get(identityOf(value));
     const mustContain = ({ invocation }: SetRead): boolean =>
       absence !== undefined &&
@@ -52,7 +52,7 @@ export function computeCoverage(run: Run, ways: ValueRoutes, allNodes: readonly 
       if (contents.has(value)) presentOn.push(node);
       else if (mustContain(read)) missingOn.push(node);
     }
-    return { value, origin: ways.arrivalsOf(value)[0]?.node ?? null, presentOn, missingOn };
+    return { value, origin: routes.arrivalsOf(value)[0]?.node ?? null, presentOn, missingOn };
   });
   return values.some(isMissingSomewhere) ? { nodes: rows.map(({ node }) => node), values } : null;
 }

@@ -123,21 +123,15 @@ function listCandidateLines({ failedAt = [], steps }: Story): readonly Candidate
     step?.source,
     step?.role === "answer" ? "replied" : relation,
   ];
+  // Skip a message after which the receiver went silent, because its sender did nothing wrong.
+  const rootCause = steps.find(({ isRootCause, precedesSilence }) => isRootCause && !precedesSilence);
+  const wrongStep = steps.find(({ isWrong }) => isWrong);
+  const lastWithSource = steps.findLast(({ source }) => source !== undefined);
   return [
     ...failedAt.map((line): CandidateLine => [line, "failed"]),
-    relateStep(
-      // Skip a message after which the receiver went silent, because its sender did nothing wrong.
-      steps.find(({ isRootCause, precedesSilence }) => isRootCause && !precedesSilence),
-      "failed",
-    ),
-    relateStep(
-      steps.find(({ isWrong }) => isWrong),
-      "sent",
-    ),
-    relateStep(
-      steps.findLast(({ source }) => source !== undefined),
-      "sent",
-    ),
+    relateStep(rootCause, "failed"),
+    relateStep(wrongStep, "sent"),
+    relateStep(lastWithSource, "sent"),
   ];
 }
 

@@ -1,4 +1,6 @@
-/** Words a run's figures as the tables of the HTML report. Numbers have the same format as in the terminal. */
+/**
+ * Formats a run's figures as the tables of the HTML report. Numbers have the same format as in the terminal.
+ */
 
 import { formatMetric, type MetricName } from "@gossip-glomers/challenges";
 import { formatLatency } from "../format.ts";

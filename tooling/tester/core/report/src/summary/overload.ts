@@ -35,16 +35,18 @@ export interface MeasuredRun
 export function describeBusyRun(judged: JudgedRun): string | null {
   const { header, run, interrupted = null, part } = judged;
   if (header.clock === "virtual" || run.isUntimed) return null;
-  // A run that was cut short misses its rate anyway, and load cannot make a node break a rule of its part.
+  // Skip a run that was cut short, because it misses its rate anyway. Also skip a node that broke a rule of
+  // its part, because load cannot cause that.
   if (interrupted !== null || judged.isAborted || part?.finding?.kind === "disqualified") return null;
   const explanation = explainOverload(judged, summarizeLatencies(run));
   return explanation.length === 0 ? null : render(explanation);
 }
 
+/** Returns the sentences about CPU load or slow nodes, or none if neither affected the run. */
 export function explainOverload(measured: MeasuredRun, clientLatencies: Latencies | null): readonly Phrase[] {
   const { header, valid, run } = measured;
   const { machineLoad } = run;
-  // A suspension looks like load, but has a finding of its own.
+  // Skip a suspended machine. That looks like load, but has its own finding.
   if (valid === "unknown" && describeSuspension(machineLoad) !== null) return [];
   const wait = findCpuWait(measured);
   const symptoms = wait === null ? null : describeWait(wait);
@@ -57,6 +59,10 @@ export function explainSlowStart(machineLoad: MachineLoad | null): readonly Phra
   return wait === null ? [] : diagnoseSlowStart(describeWait(wait));
 }
 
+/**
+ * Returns the wait for a CPU that may have affected the run, or null. If a valid run missed a limit, the wait
+ * must explain that miss. Otherwise it must explain the run's failure.
+ */
 function findCpuWait(measured: MeasuredRun): Wait | null {
   const { header, valid, results } = measured;
   const { machineLoad } = measured.run;

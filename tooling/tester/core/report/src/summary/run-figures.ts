@@ -1,9 +1,9 @@
 /**
- * Computes the figures of a run's summary: counts, latencies, and the limits of its part. The terminal, `--json`
- * and the HTML report only render them.
+ * Computes the figures of a run's summary: counts, latencies, and the limits of its part. The terminal,
+ * `--json` and the HTML report only render them.
  *
- * They are apart from `RunSummary`, because a store's table and the list of runs summarize thousands of runs,
- * and show no figures.
+ * The figures are not part of `RunSummary`, because the tables of runs summarize thousands of runs and show
+ * no figures.
  */
 
 import {
@@ -29,7 +29,7 @@ export interface RunFigures {
   readonly clientMessageCount: number | undefined;
   /** Null unless the workload is a broadcast or a set, and the run shows what became of its values. */
   readonly values: ValueCounts | null;
-  /** What `--json` prints as `measures`. */
+  /** The run's metrics, which `--json` prints as `measures`. */
   readonly measures: ReadonlyMap<MetricName, number>;
   /** `measures`, without the latencies if a value was lost, because they cover only the values that arrived. */
   readonly shownMeasures: ReadonlyMap<MetricName, number>;
@@ -90,8 +90,8 @@ export function summarizeFigures(
 }
 
 /**
- * Grades the run as the official test of its part. A run that records no part, as from `glomers test`, is graded
- * for every part that has its options, such as both 3d and 3e.
+ * Grades the run as the official test of its part. If the run records no part, as with `glomers test`, it is
+ * graded for every part whose options match, such as both 3d and 3e.
  */
 export function gradeParts({ header, valid, results, partId = null }: GradedRun): readonly GradedPart[] {
   const metrics = readReportedMetrics(results);
@@ -112,7 +112,7 @@ export function countOperations(results: DatumRecord, history: readonly Operatio
   const completions = entries.filter(({ type }) => type !== "invoke");
   const invocationCount = entries.length - completions.length;
   const uncountedCount = Math.max(0, completions.length - completedCount);
-  // Maelstrom has final reads too, and those that count come before any that we add.
+  // The uncounted operations are the last final reads, because our final phase runs after Maelstrom's reads.
   const finals = completions.filter(({ final }) => final === true);
   const uncounted = finals.slice(Math.max(0, finals.length - uncountedCount));
   return {

@@ -31,8 +31,9 @@ export type Headline = { readonly headline: string; readonly because: string };
 /** Plain data. `glomers check --json` prints it, and the HTML report stores it for the list of runs. */
 export type RunSummary = Headline & {
   /**
-   * The run's verdict, or `failed` if it broke a rule of its challenge, or only an exit of a node fails it.
-   * Only `glomers serve`, which watches a store, can tell that a run is `running`.
+   * The run's verdict. It is `failed` instead if the run broke a rule of its challenge, or if its only
+   * problem is that a node exited. Only `glomers serve`, which watches a store, can tell that a run is
+   * `running`.
    */
   readonly outcome: "valid" | "invalid" | "unknown" | "failed" | "running";
   /** For example "Challenge 3c failed". Null unless a part did not pass because of this run. */
@@ -45,7 +46,10 @@ export type RunSummary = Headline & {
   readonly assumed?: string;
   /** See `JudgedRun`. */
   readonly isRejudged?: true;
-  /** Null unless Maelstrom made the run and stored its history. An earlier crash is the headline or its cause. */
+  /**
+   * Maelstrom's own verdict. Null unless Maelstrom made the run and stored its history. If Maelstrom crashed
+   * before that, the headline or its cause says so.
+   */
   readonly maelstrom: MaelstromsVerdict | null;
 };
 
@@ -99,8 +103,8 @@ export function decideOutcome(judged: JudgedRun): RunSummary["outcome"] {
 }
 
 /**
- * Maelstrom's checkers ignore a node's exit, so it is no part of their verdict. The test still fails, unless it was
- * interrupted and so has no verdict.
+ * Whether a node exited in a run that is not invalid. Maelstrom's checkers ignore exits, but the test still
+ * fails, unless it was interrupted and so has no verdict.
  */
 function failsOnlyForExit(judged: JudgedRun): boolean {
   const { interrupted = null } = judged;
@@ -108,7 +112,10 @@ function failsOnlyForExit(judged: JudgedRun): boolean {
   return judged.valid === true || judged.header.options["maelstrom-compat"] === true;
 }
 
-/** Returns the finding of the shrunk run that replaces the run's reason. Only a run's own first error is shrunk. */
+/**
+ * Returns the shrunk run's first finding, if it should replace the original run's headline. That requires the
+ * original to lead with a checker's error, because nothing else is shrunk.
+ */
 export function findShrunkReason(judged: JudgedRun, shrunk: JudgedRun | null): Finding | undefined {
   if (shrunk === null) return undefined;
   const [first] = shrunk.findings;
@@ -116,7 +123,8 @@ export function findShrunkReason(judged: JudgedRun, shrunk: JudgedRun | null): F
 }
 
 function leadsWithOwnError(judged: JudgedRun): boolean {
-  // An invalid run that finished always does. Skip explaining it, which takes as long as checking it.
+  // A finished, invalid run always leads with a checker's error. Return early, because explaining a run takes
+  // as long as checking it.
   if (judged.valid === false && !judged.part?.finding && (judged.interrupted ?? null) === null) return true;
   const reason = findReason(judged);
   return reason?.severity === "error" && reason === judged.findings[0];
@@ -178,7 +186,7 @@ export function findReason(judged: JudgedRun): Finding | undefined {
   }
   if (first?.severity === "error" || failsOnlyForExit(judged)) return first;
   if (valid === false) return undefined;
-  // If the requested test did not take place, that says more than any check that could not decide.
+  // Prefer a finding that the requested test did not take place to one about an inconclusive check.
   return (
     findings.find(({ kind }) => kind === "interrupted") ??
     findings.find(({ kind }) => kind === "unfired-fault" && hasUnfiredFault(judged)) ??

@@ -1,7 +1,7 @@
 /** A run's page stores its summary near the start, so that a list of runs need not read or check whole runs. */
 import type { RunSummary } from "./run-summary.ts";
 
-/** Enough of a page's start to contain its summary. */
+/** The number of bytes to read from the start of a page to get its summary. */
 export const PAGE_HEAD_BYTES = 8000;
 
 export function renderSummaryElement(summary: RunSummary): string {

@@ -136,11 +136,11 @@ function renderLegend(parts: readonly Part[], columns: number): readonly string[
 /** Returns the measurements as the first line, then what was missed or not judged, then the notes. */
 function describeResult(
   { part, outcome, judgement, measures }: CompletedPart,
-  wordMeasures: typeof describeMeasures,
+  formatFigures: typeof describeMeasures,
   { shortfalls, notes }: CompletedPart["screen"],
 ): readonly string[] {
   const isInconclusive = outcome === "not judged";
-  const measured = wordMeasures(part, measures);
+  const measured = formatFigures(part, measures);
   const lines = measured === "" ? [] : [measured];
   for (const shortfall of shortfalls) lines.push(`${isInconclusive ? "?" : "✗"} ${shortfall}`);
   for (const reason of judgement.unjudged) lines.push(`not judged: ${reason}`);
@@ -180,10 +180,10 @@ export function renderResultsMarkdown(
     const { part, outcome } = result;
     const challenge = [part.id, part.what, describeLimit(part), describeRequirements(part, part.targets)];
     if ("reason" in result) return [...challenge, result.reason, outcome, "", ""];
-    const wording = { shortfalls: result.judgement.shortfalls, notes: result.notes };
+    const texts = { shortfalls: result.judgement.shortfalls, notes: result.notes };
     return [
       ...challenge,
-      describeResult(result, formatMeasures, wording).join("\n"),
+      describeResult(result, formatMeasures, texts).join("\n"),
       outcome,
       formatSeconds(result.tookMs * NS_PER_MS),
       programs[part.id] ?? "",

@@ -1,6 +1,7 @@
 /**
- * Renders notable message patterns by type: outcomes that always or never happen, and requests with mixed
- * outcomes.
+ * Renders notable patterns in a run's messages, by message type. A *regularity* is an outcome that always or
+ * never happens, such as a request type that is never answered. Request types with mixed outcomes are listed
+ * too.
  */
 import {
   type ConversationRow,

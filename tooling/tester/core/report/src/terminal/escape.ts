@@ -97,3 +97,8 @@ export function quoteLine(line: string): string {
 export function quoteSentence(text: string): string {
   return quoteLine(text.replace(/\s+/g, " "));
 }
+
+/** Collapses the user's text to one line, and escapes terminal control characters. */
+export function toSafeLine(text: string): string {
+  return escapeControls(text.replace(/\s+/g, " "));
+}

@@ -1,8 +1,9 @@
 /**
  * Renders a verdict and its findings.
  *
- * The first finding is shown in full: headline, cause, and the steps that prove it. The others get no
- * steps, because fixing the first often fixes them too.
+ * The *lead* is the start of a report: a status word such as INVALID, beside the first finding's headline and
+ * cause. The steps that prove that finding follow. The other findings get no steps, because fixing the first
+ * often fixes them too.
  */
 
 import { type Finding, isAdvice, type Phrase, render, type Story } from "@gossip-glomers/diagnostics";

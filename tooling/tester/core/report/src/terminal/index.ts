@@ -32,14 +32,9 @@ export {
   describeNarrowPass,
   explainMissedLimits,
 } from "./challenge-verdict.ts";
-export {
-  buildCheckRow,
-  type CheckRow,
-  checkErrorToJson,
-  checkToJson,
-  renderCheck,
-  renderCheckTable,
-} from "./check-report.ts";
+export { checkErrorToJson, checkToJson } from "./check-json.ts";
+export { renderCheck } from "./check-report.ts";
+export { buildCheckRow, type CheckRow, renderCheckTable } from "./check-table.ts";
 export { renderCode, renderSetupCode } from "./code.ts";
 export { describeMixedRow } from "./conversation.ts";
 export { describeMeasures } from "./describe-measures.ts";

@@ -1,4 +1,7 @@
-/** Renders a proven interference as part of a failure's cause. */
+/**
+ * Adds a sentence to a failure's cause if one handler changed state while another was waiting, and that did
+ * harm.
+ */
 import type { Finding } from "@gossip-glomers/diagnostics";
 import type { Run, RunCode } from "@gossip-glomers/trace";
 import { describeMisuseAsCause } from "../code/interference.ts";

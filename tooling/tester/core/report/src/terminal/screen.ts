@@ -18,7 +18,7 @@ import type { Run, RunCode } from "@gossip-glomers/trace";
 import { citeExecutedLines } from "../code/cite-lines.ts";
 import { toFailure } from "../code/failure.ts";
 import { describeShrunkRun } from "../summary/describe-run.ts";
-import { renderExecutedLines, renderListingReminder, renderSendingLines } from "./code.ts";
+import { renderExecutedLines, renderSendingLines } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import {
   renderAlsoFound,
@@ -28,6 +28,7 @@ import {
   renderWarningLine,
 } from "./findings.ts";
 import { renderInterference } from "./interference.ts";
+import { renderListingReminder } from "./listing-reminder.ts";
 import { renderCompactDiagram } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
 import { joinParagraphs, wrapText } from "./text.ts";

@@ -2,7 +2,7 @@
 
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/trace";
-import type { JSX } from "preact";
+import type { JSX, RefObject } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { PageData } from "../../page-data.ts";
 import { StepDetails } from "../details.tsx";
@@ -12,15 +12,13 @@ import { LinearizationView } from "../linearization/linearization-view.tsx";
 import { findSimilarReplyLine } from "../sources.ts";
 import type { Span } from "../timeline/span.ts";
 import { useWidth } from "../use-width.ts";
+import { CaseLinks, FindingLinks } from "./case-links.tsx";
 import type { Case } from "./cases.ts";
 import { SourceView, StepExecutions, useListing } from "./code-view.tsx";
 import { IndentedLine, measureIndent } from "./indented-line.tsx";
 import { SequenceDiagram } from "./sequence-diagram.tsx";
 import { useArrowKeys } from "./use-arrow-keys.ts";
 import { type Stepper, useStepper } from "./use-stepper.ts";
-
-/** Limits the "Also found" links. All findings are listed at the end of the page. */
-const MAX_LINKED_FINDINGS = 4;
 
 interface Props {
   readonly shownCase: Case;
@@ -40,29 +38,16 @@ interface Props {
 }
 
 export function CaseView(props: Props): JSX.Element {
-  const { shownCase, omissions, data, run, onShowCase, onShowSpan, onStepHover, onStepSelect } = props;
+  const { shownCase, omissions, data, run, onShowCase, onShowSpan, onStepSelect } = props;
   const { steps } = shownCase;
   const keyIndex = findKeyStep(steps);
   const [ref, width] = useWidth();
-  const [selectedIndex, setSelectedIndex] = useState(keyIndex);
-  const [hoveredIndex, setHoveredIndex] = useState<number | null>(null);
-  const stepper = useStepper(steps, props.isActive);
-  const { revealedCount } = stepper;
-  useEffect(() => {
-    setSelectedIndex(revealedCount === null ? keyIndex : revealedCount - 1);
-    setHoveredIndex(null);
-  }, [revealedCount, keyIndex, shownCase.finding, shownCase.index]);
-  useEffect(
-    () => onStepHover?.(hoveredIndex === null ? null : (steps[hoveredIndex] ?? null)),
-    [hoveredIndex],
+  const { selectedIndex, setSelectedIndex, hoveredIndex, setHoveredIndex, stepper } = useStepSelection(
+    props,
+    keyIndex,
+    ref,
   );
-  const hasStep = (delta: number): boolean =>
-    revealedCount !== null || steps[selectedIndex + delta] !== undefined;
-  useArrowKeys(ref, props.isActive, hasStep, (delta) => {
-    setHoveredIndex(null);
-    if (revealedCount !== null) stepper.advance(delta);
-    else setSelectedIndex((index) => clamp(index + delta, 0, steps.length - 1));
-  });
+  const { revealedCount } = stepper;
 
   // Clamp the index, which may be left over from a case with more steps.
   const activeIndex = Math.min(hoveredIndex ?? selectedIndex, steps.length - 1);
@@ -147,6 +132,35 @@ export function CaseView(props: Props): JSX.Element {
   );
 }
 
+/** Tracks the selected and the hovered step. The pointer, the arrow keys and the stepper all change them. */
+function useStepSelection(
+  { shownCase, isActive, onStepHover }: Props,
+  keyIndex: number,
+  ref: RefObject<HTMLElement | null>,
+) {
+  const { steps } = shownCase;
+  const [selectedIndex, setSelectedIndex] = useState(keyIndex);
+  const [hoveredIndex, setHoveredIndex] = useState<number | null>(null);
+  const stepper = useStepper(steps, isActive);
+  const { revealedCount } = stepper;
+  useEffect(() => {
+    setSelectedIndex(revealedCount === null ? keyIndex : revealedCount - 1);
+    setHoveredIndex(null);
+  }, [revealedCount, keyIndex, shownCase.finding, shownCase.index]);
+  useEffect(
+    () => onStepHover?.(hoveredIndex === null ? null : (steps[hoveredIndex] ?? null)),
+    [hoveredIndex],
+  );
+  const hasStep = (delta: number): boolean =>
+    revealedCount !== null || steps[selectedIndex + delta] !== undefined;
+  useArrowKeys(ref, isActive, hasStep, (delta) => {
+    setHoveredIndex(null);
+    if (revealedCount !== null) stepper.advance(delta);
+    else setSelectedIndex((index) => clamp(index + delta, 0, steps.length - 1));
+  });
+  return { selectedIndex, setSelectedIndex, hoveredIndex, setHoveredIndex, stepper };
+}
+
 /** Preserves indentation, because a quote may be a stack trace with source lines. */
 function Quotes({ quotes }: { readonly quotes: readonly string[] }) {
   const lines = quotes.flatMap((quote) => quote.split("\n"));
@@ -188,48 +202,5 @@ function StepperControls({ stepper, stepCount }: { readonly stepper: Stepper; re
         </span>
       )}
     </>
-  );
-}
-
-interface LinksProps extends Pick<Props, "shownCase" | "onShowCase"> {
-  readonly findings: readonly Finding[];
-}
-
-function CaseLinks({ shownCase: { finding, index, hasNext }, findings, onShowCase }: LinksProps) {
-  const count = findings[finding]?.story.count ?? 1;
-  return (
-    <>
-      {count > 1 && (
-        <span>
-          Case {index + 1} of {count}
-        </span>
-      )}
-      {hasNext && (
-        <button type="button" class="link" onClick={() => onShowCase(finding, index + 1)}>
-          Next case
-        </button>
-      )}
-      {!hasNext && index > 0 && index + 1 < count && <span>The report only counts the other cases.</span>}
-      {index > 0 && (
-        <button type="button" class="link" onClick={() => onShowCase(finding)}>
-          Back to the first case
-        </button>
-      )}
-    </>
-  );
-}
-
-function FindingLinks({ shownCase, findings, onShowCase }: LinksProps) {
-  const others = [...findings.entries()].filter(([index]) => index !== shownCase.finding);
-  if (others.length === 0) return null;
-  return (
-    <span>
-      Also found:{" "}
-      {others.slice(0, MAX_LINKED_FINDINGS).map(([index, { story }]) => (
-        <button type="button" class="link" key={index} onClick={() => onShowCase(index)}>
-          {story.headline}
-        </button>
-      ))}
-    </span>
   );
 }

@@ -105,7 +105,7 @@ function toQuery(value: Datum): string | null {
 
 /** Describes how many nodes, and how many messages carrying the case's value, the diagram omits. */
 export function describeOmissions(
-  ways: ValueRoutes,
+  routes: ValueRoutes,
   nodes: readonly string[],
   { steps, subject }: Case,
 ): string | null {
@@ -113,7 +113,7 @@ export function describeOmissions(
   const shownNodes = new Set(steps.flatMap(({ node, to }) => [node, to]));
   const shownMessages = new Set(steps.map(({ message }) => message));
   const nodeCount = nodes.filter((node) => !shownNodes.has(node)).length;
-  const messageCount = ways.carriersOf(Number(subject)).filter(({ id }) => !shownMessages.has(id)).length;
+  const messageCount = routes.carriersOf(Number(subject)).filter(({ id }) => !shownMessages.has(id)).length;
   const parts: string[] = [];
   if (nodeCount > 0) parts.push(pluralize(nodeCount, "node"));
   if (messageCount > 0) parts.push(pluralize(messageCount, "message"));

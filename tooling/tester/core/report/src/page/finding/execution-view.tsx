@@ -1,3 +1,8 @@
+/**
+ * Shows the lines that one handler or timer executed, as a table with their messages and values. If the
+ * listing selected only some lines, a button reveals the rest.
+ */
+
 import type { ExecutedLine, Execution, Run, RunCode, SourceLocation } from "@gossip-glomers/trace";
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
@@ -34,7 +39,7 @@ export function shortenFile({ sources }: RunCode, path: string): string {
 /** A longer name would leave no room for the code beside it. The cell's tooltip has the whole path. */
 const MAX_FILE_LENGTH = 24;
 
-function keepEnd(file: string): string {
+function truncateStart(file: string): string {
   return file.length > MAX_FILE_LENGTH ? `…${file.slice(1 - MAX_FILE_LENGTH)}` : file;
 }
 
@@ -70,7 +75,7 @@ export function ExecutionView({
     return layOut([{ execution, tree, lines }], code).flatMap((whole) => whole.rows);
   }, [execution, passage, isExpanded, code]);
   const formatShortPlace = ({ line }: Row): string =>
-    formatPlace({ ...line, file: keepEnd(shortenFile(code, line.file)) });
+    formatPlace({ ...line, file: truncateStart(shortenFile(code, line.file)) });
   const placeWidth = Math.max(0, ...rows.map((row) => formatShortPlace(row).length));
   const getRowClass = ({ line }: Row): string => {
     if (isCollapsible && isExpanded && passage.excerpt.lines.includes(line)) return "listed";
@@ -170,7 +175,7 @@ function RowView({ row, node, place, className, mark, code, run }: RowProps): JS
   );
 }
 
-/** Draws the bars of an indent as backgrounds, so that they span a row of any height. */
+/** Draws the bars that mark nested calls as CSS backgrounds, so that they span a row of any height. */
 function styleIndent(indent: string): string {
   const bars = [...indent.matchAll(/\S/g)].map(
     ({ index }) => `var(--bar) calc(var(--place) + ${index + 4.5}ch) 0 / 1px 100%`,

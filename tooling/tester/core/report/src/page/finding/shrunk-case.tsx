@@ -1,4 +1,7 @@
-/** Shows the headline and steps of a shrunk run. The original run appears below. */
+/**
+ * Shows the headline and steps of a shrunk run: a smaller run with the same failure. The original appears
+ * below.
+ */
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
@@ -9,7 +12,7 @@ import { useShrunkRun } from "../use-shrunk-run.ts";
 import { CaseView } from "./case-view.tsx";
 import { listCases } from "./cases.ts";
 
-/** A shrunk run has one case. */
+/** A shrunk run has only one case, so nothing handles links to other cases. */
 const ignore = (): void => {};
 
 interface Props {
@@ -27,7 +30,7 @@ export function ShrunkCase({ shrunk, original, isActive, onActivate, onStepSelec
   const { run, correctSource } = useShrunkRun(shrunk);
   const [shownCase] = useMemo(() => listCases(data, null), [data]);
   const { headline, because } = shownCase ?? original;
-  const news = [original.headline, original.because].filter(
+  const differingTexts = [original.headline, original.because].filter(
     (text) => !["", headline, because].includes(text),
   );
   return (
@@ -52,7 +55,7 @@ export function ShrunkCase({ shrunk, original, isActive, onActivate, onStepSelec
         </Sources.Provider>
       )}
       <h2>In the original run</h2>
-      {news.length > 0 && <p class="lead">{news.join(" ")}</p>}
+      {differingTexts.length > 0 && <p class="lead">{differingTexts.join(" ")}</p>}
     </div>
   );
 }

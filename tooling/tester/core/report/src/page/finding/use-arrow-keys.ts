@@ -13,26 +13,27 @@ const DELTA_BY_KEY: ReadonlyMap<string, number> = new Map([
  * control has. In the second case, Up and Down scroll the page instead if no step is left or the diagram is off
  * screen.
  *
- * @param hasKeys - false while the keys control another diagram
+ * @param isActive - false while the keys control another diagram
  */
 export function useArrowKeys(
   ref: RefObject<HTMLElement | null>,
-  hasKeys: boolean,
+  isActive: boolean,
   hasStep: (delta: number) => boolean,
   onMove: (delta: number) => void,
 ): void {
   useLayoutEffect(() => {
-    if (!hasKeys) return;
+    if (!isActive) return;
     const onKeyDown = (event: KeyboardEvent): void => {
       const { key, ctrlKey, metaKey, altKey, shiftKey, target } = event;
       const delta = DELTA_BY_KEY.get(key);
       if (delta === undefined || ctrlKey || metaKey || altKey || shiftKey) return;
-      const isWithin = target instanceof HTMLButtonElement && ref.current?.contains(target) === true;
+      const isOnOwnButton = target instanceof HTMLButtonElement && ref.current?.contains(target) === true;
       const isOnControl = target !== document.body && !(target instanceof HTMLHeadingElement);
       const isVertical = key === "ArrowUp" || key === "ArrowDown";
-      const scrolls = isVertical && !(hasStep(delta) && isInSight(ref.current?.querySelector(".story")));
-      const isUnclaimed = !isOnControl && !scrolls && !event.defaultPrevented;
-      if (!isWithin && !isUnclaimed) return;
+      const shouldScroll =
+        isVertical && !(hasStep(delta) && isOnScreen(ref.current?.querySelector(".story")));
+      const isFreeKey = !isOnControl && !shouldScroll && !event.defaultPrevented;
+      if (!isOnOwnButton && !isFreeKey) return;
       event.preventDefault();
       onMove(delta);
     };
@@ -41,7 +42,7 @@ export function useArrowKeys(
   });
 }
 
-function isInSight(element: Element | null | undefined): boolean {
+function isOnScreen(element: Element | null | undefined): boolean {
   const box = element?.getBoundingClientRect();
   return box !== undefined && box.bottom > 0 && box.top < innerHeight;
 }

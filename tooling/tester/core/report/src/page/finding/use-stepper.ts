@@ -21,9 +21,9 @@ interface Progress {
  * Reveals the steps of a case one by one, for teaching. `n` advances, `p` goes back, and Escape exits. Once
  * stepping has begun, Page Down and Page Up also work, to support presentation remotes.
  *
- * @param hasKeys - false while the keys control another diagram
+ * @param isActive - false while the keys control another diagram
  */
-export function useStepper(steps: readonly StoryStep[], hasKeys: boolean): Stepper {
+export function useStepper(steps: readonly StoryStep[], isActive: boolean): Stepper {
   const [progress, setProgress] = useState<Progress | null>(null);
   const readCount = (state: Progress | null): number | null =>
     state?.steps === steps ? state.revealedCount : null;
@@ -38,7 +38,7 @@ export function useStepper(steps: readonly StoryStep[], hasKeys: boolean): Stepp
     });
 
   useLayoutEffect(() => {
-    if (!hasKeys) return;
+    if (!isActive) return;
     const onKeyDown = (event: KeyboardEvent): void => {
       const { key, ctrlKey, metaKey, altKey, target } = event;
       if (isEditable(target) || ctrlKey || metaKey || altKey || steps.length < 2) return;

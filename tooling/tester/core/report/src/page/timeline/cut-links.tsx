@@ -2,7 +2,10 @@ import { compareNodeNames, formatTime, joinWithAnd } from "@gossip-glomers/diagn
 import { findPartitions, type Run, summarizePartition } from "@gossip-glomers/trace";
 import type { JSX } from "preact";
 
-/** Lists the links of each partition without sides, such as a ring, because hatched lanes cannot show them. */
+/**
+ * Lists the cut links of each partition that has no separate sides, such as a ring. Hatched lanes cannot show
+ * such a partition.
+ */
 export function CutLinks({
   run,
   nodes,

@@ -29,7 +29,7 @@ import type { Tracks } from "./tracks.ts";
 
 interface Props {
   readonly run: Run;
-  readonly ways: ValueRoutes | null;
+  readonly routes: ValueRoutes | null;
   readonly tracks: Tracks;
   readonly partitions: readonly Partition[];
   readonly span: Span;
@@ -46,7 +46,7 @@ interface TooltipState {
 }
 
 export function Timeline(props: Props): JSX.Element {
-  const { run, ways, tracks, onSpanChange, onQueryChange } = props;
+  const { run, routes, tracks, onSpanChange, onQueryChange } = props;
   const span = useMemo(() => foldIdleTime(props.span, tracks.moments), [props.span, tracks]);
   const [containerRef, width] = useWidth();
   const layout = useMemo(() => layOutTimeline(tracks.lanes.length, width), [tracks, width]);
@@ -68,7 +68,7 @@ export function Timeline(props: Props): JSX.Element {
   const pinAndFollow = (event: PointerEvent): void => {
     const hit = showTooltip(event, true);
     const message = hit?.kind === "message" ? run.messages.get(hit.id) : undefined;
-    const query = message === undefined ? null : suggestQuery(message, ways);
+    const query = message === undefined ? null : suggestQuery(message, routes);
     if (query !== null) onQueryChange(query);
   };
 
