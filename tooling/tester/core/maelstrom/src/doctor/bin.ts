@@ -16,6 +16,10 @@ import type { Machine } from "./machine.ts";
  */
 const COMPILED_SOURCE = /\.(c|cc|cpp|cs|go|kt|rs|swift|zig)$/;
 
+/** This many bytes cover a shebang line, or the header of a binary. */
+const HEAD_BYTES = 512;
+const ZIP_SIGNATURE = "PK\x03\x04";
+
 /** @param bin - the value of `--bin`, absolute or relative to the working directory */
 export async function checkBin(bin: string, machine: Machine): Promise<Finding> {
   const path = resolve(machine.directory, bin);
@@ -33,7 +37,7 @@ export async function checkBin(bin: string, machine: Machine): Promise<Finding> 
   if (!(await machine.isExecutable(path)))
     return COMPILED_SOURCE.test(path) ? failAsSource() : fail("is not executable", null, "chmod +x");
 
-  const head = await machine.readHead(path, 512);
+  const head = await machine.readHead(path, HEAD_BYTES);
   // A binary can be executable without being readable. Nothing more can be checked then.
   if (head === null) return ok("bin", path);
   const text = Buffer.from(head).toString("latin1");
@@ -46,7 +50,7 @@ export async function checkBin(bin: string, machine: Machine): Promise<Finding> 
       "save it as UTF-8 without a byte order mark",
       "perl -pi -e 's/^\\xEF\\xBB\\xBF//'",
     );
-  if (text.startsWith("PK\x03\x04"))
+  if (text.startsWith(ZIP_SIGNATURE))
     return warning("bin", {
       what: `${path} is an archive, not a program`,
       consequence: `if it is a jar, use a script with the lines #!/bin/sh and exec java -jar ${shellQuote(path)} "$@"`,
@@ -77,6 +81,7 @@ const ELF_MACHINES: Readonly<Record<number, string>> = {
 /** Reads the target platform from a binary's magic number. Returns null if the format is not recognised. */
 function detectBinaryTarget(text: string): readonly [platform: string, arch?: string] | null {
   if (text.startsWith("\x7fELF")) {
+    // `e_machine` is a little-endian 16-bit integer at offset 18.
     const arch = ELF_MACHINES[text.charCodeAt(18) + 256 * text.charCodeAt(19)];
     return arch === undefined ? ["linux"] : ["linux", arch];
   }

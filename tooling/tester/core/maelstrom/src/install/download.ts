@@ -50,7 +50,7 @@ export async function download(url: URL, path: string, context: DownloadContext)
   let redirectCount = 0;
   let retryCount = 0;
   while (true) {
-    const { response, sender } = await request(url, target, path, context);
+    const { response, responder } = await request(url, target, path, context);
     const { ok, status, headers } = response;
     if (ok) return;
     const location = headers.get("location");
@@ -59,18 +59,18 @@ export async function download(url: URL, path: string, context: DownloadContext)
       if (next === null || !isHttp(next))
         throw createDownloadError(
           url,
-          `${sender} redirects to an address that is not a URL; ${OTHER_SOURCE}`,
+          `${responder} redirects to an address that is not a URL; ${OTHER_SOURCE}`,
         );
       redirectCount += 1;
       if (redirectCount === MAX_REDIRECTS)
-        throw createDownloadError(url, `${sender} redirects without end; ${OTHER_SOURCE}`);
+        throw createDownloadError(url, `${responder} redirects without end; ${OTHER_SOURCE}`);
       target = next;
     } else if (!BUSY_STATUSES.includes(status)) {
       const advice = `check the version, the mirror and any firewall, or ${OTHER_SOURCE}`;
-      throw createDownloadError(url, `${sender} answered ${status}; ${advice}`);
+      throw createDownloadError(url, `${responder} answered ${status}; ${advice}`);
     } else if (retryCount === MAX_RETRIES || headers.has("retry-after")) {
-      // A server that names a time would refuse our retries too, because they come sooner.
-      throw createDownloadError(url, `${sender} answered ${status}; try again later, or ${OTHER_SOURCE}`);
+      // Do not retry after `Retry-After`. Our retries would come before that time, and be refused too.
+      throw createDownloadError(url, `${responder} answered ${status}; try again later, or ${OTHER_SOURCE}`);
     } else {
       await sleep(retryDelayMs * 2 ** retryCount, undefined, { signal });
       retryCount += 1;
@@ -79,7 +79,8 @@ export async function download(url: URL, path: string, context: DownloadContext)
 }
 
 /**
- * Makes one request to `target`, and saves the body if the response is a success.
+ * Makes one request to `target`, and saves the body if the response is a success. `responder` names whoever
+ * answered, for error messages.
  *
  * @param url - the address at which the download began
  */
@@ -88,7 +89,7 @@ async function request(
   target: URL,
   path: string,
   context: DownloadContext,
-): Promise<{ readonly response: Response; readonly sender: string }> {
+): Promise<{ readonly response: Response; readonly responder: string }> {
   const { env, observer, idleTimeoutMs = IDLE_TIMEOUT_MS } = context;
   const { host } = target;
   using route = openRoute(target, env);
@@ -113,9 +114,9 @@ async function request(
     }
     if (response.ok) await pipeline(readBody, createWriteStream(path));
     else await response.body?.cancel();
-    // A forwarding proxy's own answer looks like the host's.
+    // Over plain HTTP, we cannot tell a proxy's error response from the host's, so name both.
     const isForwarded = route.proxy !== null && target.protocol === "http:";
-    return { response, sender: isForwarded ? `${host} or the proxy ${route.proxy}` : host };
+    return { response, responder: isForwarded ? `${host} or the proxy ${route.proxy}` : host };
   } catch (error) {
     const retryAdvice = `try again, or ${OTHER_SOURCE}`;
     if (stall.signal.aborted) {

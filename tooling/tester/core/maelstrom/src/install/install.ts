@@ -59,7 +59,9 @@ export async function installMaelstrom(
   const { release, from, force } = request;
   const { observer, signal } = context;
   const named = findNamedInstallation(context);
-  if (named !== null && from === null && !force && (named.version ?? release.version) === release.version) {
+  // If the named installation has an unknown version, assume that it is the one that the user wants.
+  const isNamedVersion = named !== null && (named.version ?? release.version) === release.version;
+  if (isNamedVersion && from === null && !force) {
     return { kind: "named", installation: named };
   }
   const source = resolveSource(release, from, context);

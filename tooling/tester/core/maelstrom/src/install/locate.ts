@@ -116,6 +116,7 @@ export function selectVersion(cache: string, version: string): void {
 function listInstalledVersions(cache: string): readonly string[] {
   const selectionFile = join(cache, SELECTION_FILE);
   const selected = disk.isFile(selectionFile) ? readFileSync(selectionFile, "utf8") : null;
+  // Sorting is stable, so the last criterion takes precedence.
   return (disk.list(cache) ?? [])
     .filter((name) => /^\d/.test(name))
     .sort((a, b) => b.localeCompare(a, "en", { numeric: true }))

@@ -39,7 +39,7 @@ export async function withLock<T>(
     lockfilePath: join(folder, LOCK_NAME),
     stale: STALE_LOCK_MS,
     update: HEARTBEAT_INTERVAL_MS,
-    // For example, another process took the lock over while this one was suspended.
+    // The lock is compromised if, for example, another process took it over while this one was suspended.
     onCompromised: () => lost.abort(new InstallError("another installation has taken over; run it again")),
   };
   for (let isFirst = true; ; isFirst = false) {
@@ -48,7 +48,7 @@ export async function withLock<T>(
       if (errorCode(error) !== "ELOCKED") throw error;
     });
     if (release !== undefined) {
-      // Releasing fails if the lock was lost, which needs no handling.
+      // Ignore a failure to release the lock, which only means that it was lost.
       return work(AbortSignal.any([signal, lost.signal])).finally(() => release().catch(() => {}));
     }
     if (isFirst) onWait();

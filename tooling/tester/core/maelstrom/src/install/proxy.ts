@@ -8,6 +8,7 @@ import { InstallError } from "./install-error.ts";
 const CONNECTING_CHANNEL = "undici:client:beforeConnect";
 const CONNECTED_CHANNEL = "undici:client:connected";
 
+/** The proxy configuration of one request. */
 export interface Route extends Disposable {
   /** The proxy's host, once `fetch` has tried to connect to it. Null for a direct request. */
   readonly proxy: string | null;
@@ -46,7 +47,8 @@ export function openRoute(target: URL, env: NodeJS.ProcessEnv): Route {
       unsubscribe(CONNECTING_CHANNEL, noteAttempt);
       unsubscribe(CONNECTED_CHANNEL, noteSocket);
       restore();
-      // An aborted `fetch` keeps waiting for its tunnel, which would keep the process alive for minutes.
+      // Destroy the sockets, because an aborted `fetch` keeps waiting for its tunnel, and would keep the
+      // process alive for minutes.
       for (const socket of sockets) socket.destroy();
     },
   };

@@ -81,7 +81,8 @@ export function summarizeLog(entries: Iterable<LogEntry>): RunLog {
     }
     const isAboutNodes = logger === "maelstrom.db";
     if (isAboutNodes && message.startsWith("Setting up ")) nodes.add(message.slice("Setting up ".length));
-    // Nodes that send during teardown cause the same errors, but those are harmless.
+    // Stop collecting once teardown begins. Nodes that send then cause the same errors, but those are
+    // harmless.
     areNodesStopping ||= entered === "tearing-down" || (isAboutNodes && message.startsWith("Tearing down"));
     if (areNodesStopping) continue;
     if (isReaderFailure(entry) && !readerFailures.has(thread)) readerFailures.set(thread, entry);

@@ -12,7 +12,7 @@ export interface LoggedOperation {
   readonly exception?: OperationException;
 }
 
-/** About 50,000 operations. */
+/** Limits the kept operations to about 50,000. */
 const MAX_KEPT_CHARS = 2 ** 22;
 
 const OPERATION = /^(\d+|:nemesis)\t:(invoke|ok|fail|info)\t(:[^\t]*\t[^\t\n]*).*/;

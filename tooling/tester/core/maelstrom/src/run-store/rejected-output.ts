@@ -12,7 +12,7 @@ import {
 } from "@gossip-glomers/trace";
 import type { LogEntry } from "./log-entries.ts";
 
-/** Usually the invalid line. If a line is not enough to determine the fault, the fault itself. */
+/** The invalid line, if we can recover it and it determines the fault. Otherwise the fault itself. */
 export type RejectedOutput = { readonly line: string } | { readonly fault: NodeFault };
 
 const NOT_JSON = /printed a line to STDOUT which was not well-formed JSON:\n([^\n]*)/;
@@ -46,7 +46,7 @@ export function parseRejectedOutput({ message: exception, frames }: LogEntry): R
 function restoreLine(printed: string): RejectedOutput {
   const message = readPrintedRecord(printed);
   if (message === null) return { fault: { fault: "malformed-message", unquoted: "envelope" } };
-  // Maelstrom adds an empty body to any object without one, such as a log record.
+  // Remove an empty body, because Maelstrom adds one to any object that has none, such as a log record.
   const { body, ...withoutBody } = message;
   const hasBody = !isExactRecord(body) || Object.keys(body).length > 0;
   const restored: ExactRecord = hasBody ? message : withoutBody;

@@ -1,6 +1,6 @@
 /**
- * Must be a power of two. This size is ample, because a history repeats only a few dozen distinct keywords
- * and strings.
+ * The cache's size, which must be a power of two. It is ample, because a history repeats only a few dozen
+ * distinct keywords and strings.
  */
 const SLOT_COUNT = 1024;
 /** Longer tokens rarely repeat, and should not be kept alive. */

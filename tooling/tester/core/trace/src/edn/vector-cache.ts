@@ -1,6 +1,9 @@
 import type { Datum } from "../datum.ts";
 
-/** A power of two, and enough for the values of all operations that are in flight together. */
+/**
+ * The cache's size. It must be a power of two, and fit the values of all operations that are in flight
+ * together.
+ */
 const SLOT_COUNT = 4096;
 
 /**

@@ -124,7 +124,7 @@ function rejectField(field: string, expected: string, found: Datum | undefined):
 }
 
 /** Other languages' names for nil. In EDN they are symbols, so they would count as ordinary values. */
-const FOREIGN_NIL = /^(?:null|none|undefined|<nil>)$/i;
+const NIL_IN_OTHER_LANGUAGES = /^(?:null|none|undefined|<nil>)$/i;
 
 /**
  * Rejects values that would mislead a checker. For example, NaN and the infinities cannot appear in a
@@ -136,7 +136,7 @@ export function assertCheckableValue(value: Datum): void {
   if (typeof value === "number" && !Number.isFinite(value)) {
     throw new OperationFieldError("value", "an operation's :value should not contain NaN or an infinity");
   }
-  if (value instanceof EdnSymbol && FOREIGN_NIL.test(value.name)) {
+  if (value instanceof EdnSymbol && NIL_IN_OTHER_LANGUAGES.test(value.name)) {
     throw new OperationFieldError("value", `${value.name} is not EDN for a missing value`, {
       advice: "write nil",
     });

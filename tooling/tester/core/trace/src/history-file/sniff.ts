@@ -1,15 +1,21 @@
+/** Guesses whether a file is a history, from its name and its first bytes. */
 import { decodeExcerpt } from "../text.ts";
 
-/** A history has its first operation within this many bytes. */
+/** We expect a history's first operation within this many bytes. */
 const SNIFF_BYTES = 4096;
 
 /** Matches `:type :invoke` in EDN and `"type": "invoke"` in JSON, or the same with `info`. */
 const OPERATION_TYPE = /type"?\s*:?\s*[:"](invoke|info)\b/;
 
-/** The key of a verdict. A checker's results quote operations too, but after a verdict. */
+/**
+ * Matches the key of a verdict. Results quote operations too, but only after a verdict, so we can reject
+ * them.
+ */
 const VERDICT_KEY = /[:"]valid\?/;
 
-/** Whether a file's name allows for a history. Jepsen writes its checkers' results to results.edn. */
+/**
+ * Whether a file with this name may be a history. Excludes results.edn, which holds the checkers' results.
+ */
 export function isNamedLikeHistory(name: string): boolean {
   return /\.(edn|json)$/.test(name) && name !== "results.edn";
 }

@@ -24,12 +24,12 @@ export function findFate(run: Run, { id }: Pick<SendEvent, "id">): Fate {
 /** Returns the faults that dropped, duplicated or held up a message, or skewed the clock of its sender. */
 export function listFaultsOnMessage(run: Run, message: SendEvent): readonly Fault[] {
   const fate = findFate(run, message);
-  return listFaults(run).filter((fault) => hasTouched(fault, message, fate));
+  return listFaults(run).filter((fault) => hasAffected(fault, message, fate));
 }
 
-/** Returns the messages that a fault touched, in the order of sending. */
+/** Returns the messages that a fault affected, in the order of sending. */
 export function listTouchedMessages(run: Run, fault: Fault): readonly SendEvent[] {
-  return [...run.messages.values()].filter((message) => hasTouched(fault, message, findFate(run, message)));
+  return [...run.messages.values()].filter((message) => hasAffected(fault, message, findFate(run, message)));
 }
 
 /** How faults affected a message. */
@@ -70,7 +70,7 @@ function hasDelayed(fault: Fault, message: SendEvent, fate: Fate): boolean {
   );
 }
 
-function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
+function hasAffected(fault: Fault, message: SendEvent, fate: Fate): boolean {
   const { src, dest } = message;
   const reason = fate.kind === "dropped" ? fate.reason : null;
   const endedAt = fate.kind === "in-flight" ? Number.POSITIVE_INFINITY : fate.at;
@@ -86,7 +86,7 @@ function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
       return reason === "down" && fault.node === dest && covers(endedAt);
     case "pause":
     case "exit":
-      // The message reaches the process, which does not read it.
+      // The network delivers the message, but the process does not read it.
       return reason === null && fault.node === dest && covers(endedAt);
     case "clock":
       // The message may depend on a reading of the sender's skewed clock.

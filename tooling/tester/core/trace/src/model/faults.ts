@@ -1,5 +1,5 @@
 /**
- * The faults of a run, as intervals: whatever the nemesis did to the nodes or the network, and nodes' exits.
+ * Converts the nemesis' operations and the nodes' exits into faults, each with a start and an end:
  *
  *     history                                faults
  *     2 s   kill    {"n0" :killed, "n1" …}   kill n0 from 2 s to 5 s
@@ -12,10 +12,11 @@ import type { ClockSkew, Crash } from "./machine-faults.ts";
 import {
   type Grudge,
   type ImpairmentEffect,
+  type InjectedKind,
   type Injection,
   type LinkFault,
   listNemesisEffects,
-  type NemesisAct,
+  type NemesisAction,
 } from "./nemesis.ts";
 import { perRun } from "./per-run.ts";
 import type { Run } from "./run.ts";
@@ -25,15 +26,15 @@ interface Interval {
   /** Infinity if the fault never ended. */
   readonly to: Nanoseconds;
   /** Null if the node exited by itself. */
-  readonly startedBy: NemesisAct | null;
+  readonly startedBy: NemesisAction | null;
   /** Null if the fault never ended, or if another replaced it, as a kill replaces a pause. */
-  readonly endedBy: NemesisAct | null;
+  readonly endedBy: NemesisAction | null;
 }
 
 /**
  * A fault's kind and targets. Each affected node gets a separate fault, because nodes recover independently.
  */
-type Targeted =
+type FaultTarget =
   | { readonly kind: "partition" | "one-way"; readonly grudge: Grudge }
   | { readonly kind: "pause" | "exit"; readonly node: string }
   /** A power loss is a kill that also loses writes. */
@@ -42,7 +43,7 @@ type Targeted =
   | { readonly kind: "links" | "straggle"; readonly links: readonly LinkFault[] }
   | { readonly kind: "impairment"; readonly effects: readonly ImpairmentEffect[] };
 
-export type Fault = Interval & Targeted;
+export type Fault = Interval & FaultTarget;
 
 /** A fault of one node's process. */
 export type ProcessFault = Extract<Fault, { readonly node: string }>;
@@ -112,12 +113,15 @@ export function isInForce({ from, to }: Fault, at: Nanoseconds): boolean {
   return from <= at && at < to;
 }
 
-type OpenFault = Targeted & { -readonly [field in keyof Interval]: Interval[field] };
+type OpenFault = FaultTarget & { -readonly [field in keyof Interval]: Interval[field] };
 
+/**
+ * Pairs the nemesis' start and stop operations. A fault stays *open* until an operation stops or replaces it.
+ */
 function listInjectedFaults(run: Run): readonly Fault[] {
   const faults: Fault[] = [];
   const open = new Map<string, OpenFault>();
-  function close(key: string, at: Nanoseconds, endedBy: NemesisAct | null): void {
+  function close(key: string, at: Nanoseconds, endedBy: NemesisAction | null): void {
     const fault = open.get(key);
     if (fault === undefined) return;
     fault.to = at;
@@ -125,45 +129,49 @@ function listInjectedFaults(run: Run): readonly Fault[] {
     open.delete(key);
   }
 
+  function start(target: FaultTarget, action: NemesisAction): void {
+    const { at } = action;
+    const key = toKey(target);
+    const current = open.get(key);
+    let merged = target;
+    if (current !== undefined && "grudge" in current && "grudge" in target) {
+      merged = { ...target, grudge: mergeGrudges(current.grudge, target.grudge) };
+    } else if (current !== undefined && current.kind !== "clock") {
+      // Skip a duplicate start: both the invocation and the completion recorded the same fault.
+      return;
+    }
+    // A merged partition or a new clock skew replaces the previous one, and a kill replaces a pause.
+    close(key, at, null);
+    if (merged.kind === "kill") close(toKey({ kind: "pause", node: merged.node }), at, null);
+    const fault = { ...merged, from: at, to: Number.POSITIVE_INFINITY, startedBy: action, endedBy: null };
+    faults.push(fault);
+    open.set(key, fault);
+  }
+
+  function stop(stoppedKind: InjectedKind, nodes: readonly string[] | null, action: NemesisAction): void {
+    const kind = stoppedKind === "power-loss" ? "kill" : stoppedKind;
+    for (const [key, fault] of open) {
+      const isTarget = !("node" in fault) || nodes?.includes(fault.node) === true;
+      if (fault.kind === kind && isTarget) close(key, action.at, action);
+    }
+  }
+
   for (const effect of listNemesisEffects(run)) {
     const { operation, invokedAt, at, isScripted } = effect;
-    const act = { operation, invokedAt, at, isScripted };
-    if (effect.phase === "stop") {
-      const kind = effect.kind === "power-loss" ? "kill" : effect.kind;
-      for (const [key, fault] of open) {
-        const isTarget = !("node" in fault) || effect.nodes?.includes(fault.node) === true;
-        if (fault.kind === kind && isTarget) close(key, at, act);
-      }
-      continue;
-    }
-    for (let targeted of splitByTarget(effect.injection)) {
-      const key = toKey(targeted);
-      const current = open.get(key);
-      if (current?.kind === "clock") {
-        close(key, at, null);
-      } else if (current !== undefined) {
-        // The fault is already active. If it is a partition, merge the old and new partitions. Otherwise skip
-        // this duplicate start: both the invocation and the completion recorded the same fault.
-        if (!("grudge" in current && "grudge" in targeted)) continue;
-        targeted = { ...targeted, grudge: mergeGrudges(current.grudge, targeted.grudge) };
-        close(key, at, null);
-      }
-      if (targeted.kind === "kill") close(toKey({ kind: "pause", node: targeted.node }), at, null);
-      const fault = { ...targeted, from: at, to: Number.POSITIVE_INFINITY, startedBy: act, endedBy: null };
-      faults.push(fault);
-      open.set(key, fault);
-    }
+    const action = { operation, invokedAt, at, isScripted };
+    if (effect.phase === "stop") stop(effect.kind, effect.nodes, action);
+    else for (const target of splitByTarget(effect.injection)) start(target, action);
   }
   return faults;
 }
 
 /** At most one fault with the same key is in force at a time. */
-function toKey(targeted: Targeted): string {
-  if (targeted.kind === "straggle") return `straggle ${targeted.links}`;
-  return "node" in targeted ? `${targeted.kind} ${targeted.node}` : targeted.kind;
+function toKey(target: FaultTarget): string {
+  if (target.kind === "straggle") return `straggle ${target.links}`;
+  return "node" in target ? `${target.kind} ${target.node}` : target.kind;
 }
 
-function splitByTarget(injection: Injection): readonly Targeted[] {
+function splitByTarget(injection: Injection): readonly FaultTarget[] {
   switch (injection.kind) {
     case "partition":
     case "one-way":

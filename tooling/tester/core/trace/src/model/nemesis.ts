@@ -70,7 +70,7 @@ export function classifyNemesisOperation(
 }
 
 /** An operation of the nemesis that has taken effect. */
-export interface NemesisAct {
+export interface NemesisAction {
   /** The index of its completion in the history. */
   readonly operation: number;
   /** The operation took effect between `invokedAt` and `at`. The gap is small unless a node has to start. */
@@ -95,21 +95,24 @@ export function hasUnsimulatedPowerLoss(run: Run): boolean {
   });
 }
 
-export function listNemesisEffects({ history }: Run): readonly (NemesisAct & NemesisEffect)[] {
-  const effects: (NemesisAct & NemesisEffect)[] = [];
+export function listNemesisEffects({ history }: Run): readonly (NemesisAction & NemesisEffect)[] {
+  const effects: (NemesisAction & NemesisEffect)[] = [];
   let invocation: Operation | undefined;
   for (const op of history) {
     if (op.process !== "nemesis") continue;
     const effect = decodeEffect(op);
-    const { time: invokedAt, value: wish } = invocation?.f === op.f ? invocation : { ...op, value: null };
-    const isScripted = wish instanceof Map || isVector(wish) || isRecord(wish);
+    const ownInvocation = invocation?.f === op.f ? invocation : undefined;
+    const invokedAt = ownInvocation?.time ?? op.time;
+    const requested = ownInvocation?.value;
+    const isScripted = requested instanceof Map || isVector(requested) || isRecord(requested);
     if (effect !== null) effects.push({ ...effect, operation: op.index, invokedAt, at: op.time, isScripted });
+    // An operation without an effect is an invocation, which the next operation may complete.
     invocation = effect === null ? op : undefined;
   }
   return effects;
 }
 
-/** Whether the nemesis set out to start a fault of this kind. With few nodes, it may have found no target. */
+/** Whether the nemesis tried to start a fault of this kind. With few nodes, it may have found no target. */
 export function wasAttempted({ history }: Run, kind: InjectedKind): boolean {
   return history.some(({ process, f }) => process === "nemesis" && f === NEMESIS_OPERATIONS[kind].start);
 }

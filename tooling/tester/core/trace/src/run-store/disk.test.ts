@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { COMPRESSION_CHUNK_BYTES, compressTrace } from "./compress-trace.ts";
 import { disk, readGzippedTrace } from "./disk.ts";
-import { COMPRESSION_CHUNK_BYTES, compressTrace } from "./file-writing.ts";
 
 test("a path below a file is neither a file nor a folder, and does not throw", () => {
   const file = `${import.meta.filename}/jepsen.log`;

@@ -2,7 +2,7 @@
 import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { COMPRESSION_CHUNK_BYTES } from "./file-writing.ts";
+import { COMPRESSION_CHUNK_BYTES } from "./compress-trace.ts";
 import { COMPRESSED_TRACE_FILE, type Files } from "./files.ts";
 import { hasHistory, isRun } from "./read-run.ts";
 import { withStoreError } from "./store-error.ts";

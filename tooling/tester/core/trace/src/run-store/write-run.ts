@@ -15,6 +15,7 @@
  * In real time, an event is written within one turn of the event loop, so the store of a killed run is
  * complete up to that point.
  */
+
 import { appendFileSync, existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Json } from "@gossip-glomers/protocol";
@@ -24,16 +25,14 @@ import { printHistoryTextLine } from "../history-file/history-text.ts";
 import { operationDatum } from "../history-file/operation-datum.ts";
 import type { TraceEvent, TraceHeader, TraceSink } from "../trace/events.ts";
 import { traceHeaderLine, traceLine } from "../trace/write.ts";
+import { compressTrace } from "./compress-trace.ts";
 import { readInChunks } from "./disk.ts";
-import { compressTrace, LineWriter, makeFolder, replaceLink } from "./file-writing.ts";
+import { LineWriter, makeFolder, replaceLink } from "./file-writing.ts";
 import { TRACE_FILE } from "./files.ts";
 import type { SavedFile } from "./node-files.ts";
 import type { SpooledLogs } from "./spooled-logs.ts";
 import { withStoreError } from "./store-error.ts";
-
-// Captured at load time. In virtual time most events are written while a node's handler runs, and the
-// simulator makes the global `setImmediate` throw there.
-const realSetImmediate = setImmediate;
+import { WriterGroup } from "./writer-group.ts";
 
 const NEWLINE_BYTE = 0x0a;
 
@@ -78,44 +77,15 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
   writeFile(join(directory, "run.json"), `${JSON.stringify(run, null, 2)}\n`);
   replaceLink(join(root, "current"), directory);
 
-  const historyEdn = new LineWriter(join(directory, "history.edn"));
-  const historyText = new LineWriter(join(directory, "history.txt"));
-  const trace = new LineWriter(join(directory, TRACE_FILE));
-  const nodeLogs = new Map(header.nodes.map((node) => [node, new LineWriter(nodeLogPath(directory, node))]));
-  const writers = [historyEdn, historyText, trace, ...nodeLogs.values()];
-
-  let scheduledFlush: NodeJS.Immediate | null = null;
-  let flushError: unknown = null;
+  const writers = new WriterGroup();
+  const historyEdn = writers.open(join(directory, "history.edn"));
+  const historyText = writers.open(join(directory, "history.txt"));
+  const trace = writers.open(join(directory, TRACE_FILE));
+  const nodeLogs = new Map(header.nodes.map((node) => [node, writers.open(nodeLogPath(directory, node))]));
   let isClosed = false;
 
-  /**
-   * Flushes every file, even if one fails. Never throws, because nothing could catch the error when this runs
-   * as a callback. Instead it saves the first error, and a later store call rethrows it.
-   */
-  function flush(): void {
-    scheduledFlush = null;
-    for (const writer of writers) {
-      try {
-        writer.flush();
-      } catch (error) {
-        flushError ??= error;
-      }
-    }
-  }
-
-  function rethrowFlushError(): void {
-    if (flushError !== null) throw flushError;
-  }
-
-  function closeWriters(): void {
-    process.off("exit", flush);
-    if (scheduledFlush !== null) clearImmediate(scheduledFlush);
-    flush();
-    for (const writer of writers) writer.close();
-  }
-
   function write(event: TraceEvent): void {
-    rethrowFlushError();
+    writers.rethrowFlushError();
     trace.append(traceLine(event));
     if (event.kind === "op") {
       // Format the value only once for both files, because it may be long. Wrapping the text in an
@@ -126,11 +96,11 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
     } else if (event.kind === "log") {
       nodeLogs.get(event.node)?.append(event.line);
     }
-    scheduledFlush ??= realSetImmediate(flush);
+    writers.scheduleFlush();
   }
 
   function replaceTrace(events: readonly TraceEvent[]): void {
-    closeWriters();
+    writers.close();
     const path = join(directory, TRACE_FILE);
     const replacement = new LineWriter(`${path}.new`);
     replacement.append(traceHeaderLine(header));
@@ -141,7 +111,7 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
   }
 
   function replaceLogs(logs: SpooledLogs): void {
-    flush();
+    writers.flush();
     for (const node of logs.listNodes()) {
       const path = nodeLogPath(directory, node);
       withStoreError(`${path} cannot be written`, "make room, or choose another folder", () =>
@@ -150,19 +120,9 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
     }
   }
 
-  function saveFiles(files: readonly SavedFile[]): void {
-    for (const file of files) {
-      const path = join(directory, file.path);
-      withStoreError(`${path} cannot be written`, "make room, or choose another folder", () => {
-        makeFolder(dirname(path));
-        writeFileSync(path, file.content);
-      });
-    }
-  }
-
   function finish(results: DatumRecord): void {
-    closeWriters();
-    rethrowFlushError();
+    writers.close();
+    writers.rethrowFlushError();
     // The existence of results.edn marks the run as complete, so the file must appear atomically.
     const path = join(directory, "results.edn");
     writeFile(`${path}.new`, `${prettyEdn(results)}\n`);
@@ -173,20 +133,38 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
   function close(): void {
     if (isClosed) return;
     isClosed = true;
-    closeWriters();
+    writers.close();
     compressTrace(directory);
     replaceLink(join(root, "latest"), directory);
     replaceLink(join(workloadFolder, "latest"), directory);
-    rethrowFlushError();
+    writers.rethrowFlushError();
   }
 
   trace.append(traceHeaderLine(header));
   trace.flush();
-  // `exit` listeners also run after an uncaught exception, so a crash loses no events.
-  process.on("exit", flush);
-  return { directory, write, replaceTrace, replaceLogs, saveFiles, finish, close };
+  writers.flushOnExit();
+  return {
+    directory,
+    write,
+    replaceTrace,
+    replaceLogs,
+    saveFiles: (files) => saveFiles(directory, files),
+    finish,
+    close,
+  };
 }
 
+function saveFiles(directory: string, files: readonly SavedFile[]): void {
+  for (const file of files) {
+    const path = join(directory, file.path);
+    withStoreError(`${path} cannot be written`, "make room, or choose another folder", () => {
+      makeFolder(dirname(path));
+      writeFileSync(path, file.content);
+    });
+  }
+}
+
+/** Appends the file `from` to the file `to`, without its first `skippedLines` lines. */
 function appendRemainingLines(from: string, to: string, skippedLines: number): void {
   let linesToSkip = skippedLines;
   withStoreError(`${to} cannot be written`, "make room, or choose another folder", () => {

@@ -1,8 +1,13 @@
 /**
- * Replaces the credentials in a command with references.
+ * Replaces the credentials in a command's arguments with *references* such as `${env:API_TOKEN}`, so that we
+ * can print and store the command (see `references.ts`). We look in two ways:
  *
- * A stored command runs again, and each reference then needs its variable. So we replace only credentials, the
- * variable that `--env` names, and long values. A short value such as `production` may equal a variable's by chance.
+ * - An argument contains the value of an environment variable. It then refers to that variable.
+ * - An argument looks like a credential, such as `--password=…`. We then define a new variable for it.
+ *
+ * A stored command runs again, and each reference then needs its variable. So the first way replaces only
+ * credentials, the variable that `--env` names, and long values. A short value such as `production` may equal
+ * a variable's value by chance.
  */
 import { existsSync } from "node:fs";
 import { listSecrets, mayBeSecret } from "./list-secrets.ts";
@@ -17,7 +22,10 @@ import { hasToken } from "./tokens.ts";
 
 const CREDENTIAL_NAME = /secret|token|password|credential|(api|access|private)_?key|_(key|pass)$/i;
 
-/** Matches the variable of a flag that takes a credential, unlike `--token-ring` or `--counter-key`. */
+/**
+ * Matches the name of a flag that takes a credential, after conversion to `UPPER_SNAKE_CASE`. It is stricter
+ * than `CREDENTIAL_NAME`, so that `--token-ring` and `--counter-key` do not match.
+ */
 const CREDENTIAL_FLAG_NAME = /(secret|token|password|credentials?|(api|access|private|secret)_?key|_pass)$/i;
 
 /** Matches a flag at the start of an argument, with its `=` if it has one, and captures its name. */
@@ -39,14 +47,18 @@ const URL_PASSWORD = /(?<=:\/\/((?:\$\{env:\w+\}|[^\s/:$])*):)[^\s/"]+(?=@([\w.-
 /** Matches a value that contains a reference, or that the shell of `--build` expands. */
 const EXPANSION = /\$[{(]|^\$[A-Z_][A-Z_\d]*$/;
 
-/** Marks a variable that applies only inside its URL, because a password such as `postgres` is also a word. */
+/**
+ * Starts the name of a variable for a URL's password. We do not replace its value elsewhere, because a
+ * password such as `postgres` is also an ordinary word.
+ */
 const URL_PASSWORD_PREFIX = "PASSWORD_FOR_";
 
 /**
- * Hides the credentials in the arguments that reach a program: `--env`, `--bin`, `--build`, and those after `--`.
+ * Hides the credentials in the arguments that reach a program: `--env`, `--bin`, `--build`, and those after
+ * `--`.
  *
- * @param env - gains a variable for each typed credential, because a reference needs one
- * @param namePrefix - starts the names of those variables
+ * @param env - is modified: each credential that the user typed is added as a variable
+ * @param namePrefix - the prefix for the names of those variables
  */
 export function hideSecrets(
   args: readonly string[],
@@ -59,10 +71,11 @@ export function hideSecrets(
 }
 
 /**
- * Like `hideSecrets`, but hides only the values that the arguments themselves mark as credentials: by the name of a
- * variable or a flag, or as the password of a URL.
+ * Like `hideSecrets`, but hides only the values that the arguments themselves mark as credentials: by the
+ * name of a variable or a flag, or as the password of a URL.
  *
- * @param isCredential - judges a variable. By default, as for a flag, `COUNTER_KEY=total-count` is no credential.
+ * @param isCredential - decides whether `NAME=value` is a credential. The default is the strict test for
+ * flags, under which `COUNTER_KEY=total-count` is not one.
  */
 export function hideCredentials(
   args: readonly string[],
@@ -100,12 +113,15 @@ function isCredentialVariable(name: string, value: string): boolean {
   return CREDENTIAL_NAME.test(name) && mayBeSecret(value);
 }
 
-/** If a flag's name only resembles a credential's, as `--stripe-key` does, its value decides. */
+/**
+ * Whether a flag's value is a credential. If the name is ambiguous, like `--stripe-key`, the value must look
+ * like a token.
+ */
 function isCredentialFlag(name: string, value: string): boolean {
   // The underscore lets `--key` and `--pass` match like `--db-key` and `--db-pass`.
   const suffix = `_${name}`;
   const isCredential = CREDENTIAL_FLAG_NAME.test(suffix) || (CREDENTIAL_NAME.test(suffix) && hasToken(value));
-  // An existing file may be the script that follows a flag without a value.
+  // Exclude existing files. The flag may take no value, and be followed by the script to run.
   return isCredential && mayBeSecret(value) && !existsSync(value);
 }
 
@@ -129,22 +145,24 @@ function findTerminator(args: readonly string[]): number {
   return args.includes("--") ? args.indexOf("--") : args.length;
 }
 
+/** Replaces the values of existing environment variables with references to them. */
 function referToVariables(args: readonly string[], env: NodeJS.ProcessEnv): readonly string[] {
   const secrets = listSecrets(env);
-  const credentials = secrets.filter(isCredential);
+  const credentials = secrets.filter(holdsCredential);
   const distinctive = secrets.filter(({ value }) => value.length >= MIN_DISTINCTIVE_LENGTH);
   return mapProgramSettings(args, (text, name, isCommand) => {
     // Hide only credentials in a command, because scripts often keep a whole command or path in a variable.
     if (isCommand) return replaceInCommand(text, credentials);
     // Several variables may have this value. Prefer the one that the user named.
-    const namesakes = secrets.filter((secret) => secret.name === name);
-    return replaceSecrets(text, [...namesakes, ...credentials, ...distinctive]);
+    const namedSecrets = secrets.filter((secret) => secret.name === name);
+    return replaceSecrets(text, [...namedSecrets, ...credentials, ...distinctive]);
   });
 }
 
 /**
- * Skips the program's name, and file names that contain a credential, as `broadcast.py` does if `CACHE_KEY` is
- * `broadcast`. Such a match is a coincidence, and a reference would let the variable decide which code runs.
+ * Replaces credentials in a command line, except in the program's name and in the names of existing files. If
+ * `CACHE_KEY` is `broadcast`, then `broadcast.py` matches by coincidence, and a reference would let the
+ * variable decide which code runs.
  */
 function replaceInCommand(command: string, credentials: readonly Secret[]): string {
   if (existsSync(command)) return command;
@@ -160,12 +178,15 @@ function replaceInCommand(command: string, credentials: readonly Secret[]): stri
   return replaced + replaceSecrets(command.slice(start), credentials);
 }
 
-function isCredential({ name, value }: Secret): boolean {
+function holdsCredential({ name, value }: Secret): boolean {
   if (name.includes(URL_PASSWORD_PREFIX)) return false;
   return CREDENTIAL_NAME.test(name) || value.search(URL_PASSWORD) >= 0;
 }
 
-/** Returns a reference to the value. Numbers the name if it is taken, because other references may depend on it. */
+/**
+ * Stores the value in `env`, and returns a reference to it. If the name has another value already, appends a
+ * number, because other references may depend on that value.
+ */
 function defineVariable(env: NodeJS.ProcessEnv, preferredName: string, value: string): string {
   let name = preferredName;
   for (let number = 2; (env[name] ?? value) !== value; number++) name = `${preferredName}_${number}`;

@@ -5,7 +5,10 @@ import { MIN_SECRET_LENGTH, type Secret, type Variables } from "./references.ts"
 /** A package manager copies these from package.json. They are often ordinary words, such as `broadcast`. */
 const PACKAGE_VARIABLE = /^npm_(package|lifecycle)_/;
 
-/** Lists the variables that may be confidential. Nothing says which ones are, so nearly all are listed. */
+/**
+ * Lists the environment variables that may be confidential. We cannot tell which ones are, so we list nearly
+ * all.
+ */
 export function listSecrets(env: Variables): readonly Secret[] {
   const secrets: Secret[] = [];
   for (const [name, value = ""] of Object.entries(env)) {

@@ -30,7 +30,10 @@ export function createMask(secrets: readonly Secret[]): (text: string) => string
   };
 }
 
-/** A node may hold a secret as it is or encoded as JSON, and its recorder then escapes that text in its own way. */
+/**
+ * Lists the ways in which a secret can appear in printed text. A node may hold it unchanged or encoded as
+ * JSON, and each language's recorder then adds its own escapes.
+ */
 function listPrintedForms(value: string): ReadonlySet<string> {
   const json = escapeAsJson(value);
   const pythonJson = json.replace(/[^ -~]/g, toUnicodeEscape);

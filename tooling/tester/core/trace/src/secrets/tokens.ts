@@ -55,8 +55,9 @@ function isToken(word: string, following: string): boolean {
   const isTruncated = /^["']?…/.test(following);
   if (word.length < MIN_DISTINCTIVE_LENGTH && !isTruncated) return false;
   // Require two letters, because a number such as `1.5e+21` has one.
-  const rest = word.replaceAll(ADDRESS, "");
-  if (/\d/.test(rest) && /[a-z].*[a-z]/i.test(rest)) return true;
+  const withoutAddresses = word.replaceAll(ADDRESS, "");
+  if (/\d/.test(withoutAddresses) && /[a-z].*[a-z]/i.test(withoutAddresses)) return true;
+  // A long run of letters is a token too, unless it is the name of a type or a field.
   return LONG_LETTER_RUN.test(word) && !AFTER_NAME.test(following.charAt(0));
 }
 

@@ -1,3 +1,4 @@
+/** Recognises failed assertions among the exceptions that a node logs. */
 import type { ThrownException } from "./events.ts";
 
 /**
@@ -16,8 +17,8 @@ const LOGGED_EXCEPTION =
   /^(?:\S+ )?ERROR (?:The handler for \S+ from \S+ failed|[^:]*the node keeps running): (.*)/;
 
 /**
- * Returns the message of the failed assertion that a log line reports, or null. In virtual time, the library also
- * passes the exception as data. A process has only its log.
+ * Returns the message of the failed assertion that a log line reports, or null. Uses `thrown` if it is set,
+ * as in virtual time. For a real process, the text of the line is all that we have.
  */
 export function readFailedAssertion({
   line,

@@ -1,13 +1,19 @@
 /**
  * The code behind a failure: the program's source, and the lines that some of its handlers executed. It is
- * stored in `code.json` rather than in the trace, because it is recorded in a second run.
+ * stored in `code.json` rather than in the trace, because a recorder collects it in a replay of the run.
+ *
+ * - An *execution* is one node's work for one message or timer tick.
+ * - A *visit* is one run of a source line. Each `ExecutedLine` describes a visit.
+ * - An `order` is a visit's sequence number in the whole run. Lines refer to each other by it.
+ *
+ * The names of all fields are stored, so they cannot change without a migration.
  */
 import type { Nanoseconds } from "../operation.ts";
 import type { SourceLocation } from "./events.ts";
 
 export type RunCode = {
   readonly sources: readonly SourceFile[];
-  /** Sorted by start time. Empty unless the second run reproduced the first. */
+  /** Sorted by start time. Empty unless the replay reproduced the original run. */
   readonly executions: readonly Execution[];
 };
 
@@ -28,7 +34,7 @@ export type Execution = {
   readonly calls?: readonly ExecutedCall[];
   /**
    * The number of entries omitted from `lines`. If a line runs many times, we keep only its first few visits
-   * and its last. A loop that waits loses whole passes.
+   * and its last. If a loop waits, we omit whole iterations.
    */
   readonly omittedLineCount: number;
   /**
@@ -62,19 +68,24 @@ export type ExecutedCall = {
 };
 
 /**
- * A line's part in an interference. One execution uses some state (`precedes`) and `waits`, perhaps for a
- * function that `requests` something. Another one `interferes` by accessing that state. The first then `resumes`
- * and accesses it again. The line that `misuses` the state is named only if the recording shows the harm.
+ * A line's role in an *interference*, a race between two executions on one node:
+ *
+ * - `precedes`: the first execution accesses some state.
+ * - `waits`: it then waits.
+ * - `requests`: a function that it waits for sends a request.
+ * - `interferes`: meanwhile, the second execution accesses the same state.
+ * - `resumes`: the first execution continues, and accesses the state again.
+ * - `misuses`: this line did the harm. It is set only if the recording proves that.
  */
 export type InterferencePart = "precedes" | "waits" | "requests" | "interferes" | "resumes" | "misuses";
 
-/** What a line did after its wait, such as the assignment in `log = await load()`. */
+/** The part of a line that ran after its wait, such as the assignment in `log = await load()`. */
 export type Resumption = {
   /** Comparable with `ExecutedLine.order`. */
   readonly order: number;
-  /** The names of the `values` that it stored then. */
+  /** The names of the `values` that the line stored after the wait. */
   readonly values: readonly string[];
-  /** The ids of the `messages` that it sent then. */
+  /** The ids of the `messages` that the line sent after the wait. */
   readonly messages: readonly number[];
 };
 
@@ -137,16 +148,22 @@ export type ExecutedLine = SourceLocation & {
   readonly isWaiting?: boolean;
   /** Set if the thread was paused before it started its next line. */
   readonly isPreempted?: boolean;
-  /** Set on the lines of the turn in which a worker may have lost the value. This is no proof. */
+  /**
+   * Set on the lines of the loop iteration in which a background worker may have lost the value. This is only
+   * a suspicion.
+   */
   readonly isInSuspectTurn?: boolean;
   readonly resumption?: Resumption;
   /** A legacy field, replaced by `resumption`. It marks the second of two entries for a line that waited. */
   readonly isResumed?: boolean;
   /**
-   * If a value is missing from a reply, says whether this assignment kept or erased the value. `erases` also
-   * requires that the reply was built from the assigned variable. If a total is wrong, `lowers` is set on the last
-   * merge that lowered a number in such a variable, on any node. `removes` is like `erases`, for other state
-   * than the reply's, such as a queue. A correct node does that too.
+   * How this assignment affected the value that the failure is about:
+   *
+   * - `keeps`: the value is missing from a reply, but was still present after this assignment.
+   * - `erases`: the assignment removed the value from a variable that the reply was built from.
+   * - `removes`: it removed the value from other state, such as a queue. A correct node does that too.
+   * - `lowers`: a total is wrong, and this is the last merge, on any node, that lowered a number in a
+   *   variable that the reply was built from.
    */
   readonly effect?: "keeps" | "erases" | "removes" | "lowers";
   /** Set if the line changed the state that a lost value was last sent from, and no resend followed. */
@@ -236,6 +253,7 @@ export type Visit = SourceLocation & {
   readonly message?: number;
 };
 
+/** A problem that was observed at a line. */
 export type LineFact =
   | {
       readonly kind: "assertion-fails";
@@ -252,11 +270,15 @@ export type LineFact =
    * If `hasEnded` is set, the loop's thread exited after the line.
    */
   | { readonly kind: "stalled"; readonly duration: Nanoseconds; readonly hasEnded?: boolean }
-  /** While a late value waited to be sent, the code that sends it spent `duration` in `count` waits at this line. */
+  /**
+   * While a late value waited to be sent, the sending code waited `count` times at this line, for `duration`
+   * in total.
+   */
   | { readonly kind: "delayed"; readonly duration: Nanoseconds; readonly count: number }
   /**
-   * After a message from `from`, the line changed an entry whose keys are the lost value and the `peer` that
-   * lacks it. `nextMessage` is the id of the next message to that peer from the line that had sent the value.
+   * The line apparently recorded the lost value as delivered: after a message from `from`, it changed an
+   * entry whose keys are the value and the `peer` that lacks it. `nextMessage` is the id of the next message
+   * to that peer from the line that had sent the value.
    */
   | {
       readonly kind: "settles";
@@ -265,7 +287,10 @@ export type LineFact =
       readonly from: string;
       readonly nextMessage?: number;
     }
-  /** Start-up was last seen at this line, and was not seen at the given one, which registers a missing handler. */
+  /**
+   * A handler was missing. Start-up had reached this line, but not the given one, which registers that
+   * handler.
+   */
   | ({ readonly kind: "precedes-registration" } & SourceLocation)
   | { readonly kind: "late-reply" }
   | { readonly kind: "no-reply" }
