@@ -45,7 +45,8 @@ export function App({ createWorker, session, initialRun }: Props): JSX.Element {
   const recordedCode = useRecordedCode(createWorker, run);
 
   const [pane, setPane] = useState<Pane>("lesson");
-  // A phone shows one pane, and the message about an unreadable link is in the code pane.
+  // If a link is unreadable, switch to the code pane, which has the message about it. A phone shows only one
+  // pane.
   useEffect(() => {
     if (link === "damaged" || link === "newer") setPane("code");
   }, [link]);
@@ -176,7 +177,10 @@ function getLineNote(response: RunResponse): LineNote | null {
   return response.line === null ? null : { line: response.line, text: response.headline };
 }
 
-/** Only the replay can find an interference, so this note arrives after the response. */
+/**
+ * Returns the note for a race between two handlers. Only the replay can find one, so it arrives after the
+ * response.
+ */
 function findMisuseNote({ response, run }: DisplayedRun, code: RunCode | null): LineNote | null {
   const finding = response.kind === "finished" ? response.data.findings[0] : undefined;
   const misuse = finding && run && findMarkedMisuse(finding, code, run);

@@ -22,7 +22,10 @@ interface Props {
   readonly onHighlightLine?: ((line: number | null) => void) | undefined;
 }
 
-/** The details below the fold are slow to draw, so they wait until a dragged partition has come to rest. */
+/**
+ * The report's lower sections are slow to draw, so we delay them until the user has stopped dragging a
+ * partition.
+ */
 const DETAILS_DELAY_MS = 300;
 
 const NO_SELECTION: Selection = { value: null, finding: null, other: null, window: null, follow: null };

@@ -1,5 +1,5 @@
 /** The page of `glomers play --bin` or `--module`. It has the same lessons and runs, but the node is a program on disk. */
-import { shellQuote } from "@gossip-glomers/engine";
+
 import { listUnmeasuredLimits } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
@@ -19,6 +19,7 @@ import { ChallengeNav } from "./challenge-nav.tsx";
 import { Layout } from "./layout.tsx";
 import { Lesson } from "./lesson.tsx";
 import { OpenRun } from "./open-run.tsx";
+import { ProgramPanel } from "./program-panel.tsx";
 import { RunPanel } from "./run-panel.tsx";
 import { SettingsNotice } from "./settings-notice.tsx";
 import { UploadedRun } from "./uploaded-run.tsx";
@@ -69,15 +70,7 @@ export function ProgramApp({ program, createWorker }: Props): JSX.Element {
     history.pushState(null, "", `#${target.id}`);
     showStep(target);
   };
-  useEffect(() => {
-    history.replaceState(null, "", `#${initialStep.id}`);
-    const onPopState = (): void => {
-      const target = findStep(location.hash.slice(1));
-      if (target !== null) showStep(target);
-    };
-    addEventListener("popstate", onPopState);
-    return () => removeEventListener("popstate", onPopState);
-  }, []);
+  useStepInUrl(initialStep, showStep);
 
   const displayed = liveRun.findResult(workspace);
   const finished = displayed?.response.kind === "finished" ? displayed.response : null;
@@ -141,51 +134,17 @@ export function ProgramApp({ program, createWorker }: Props): JSX.Element {
   );
 }
 
-interface ProgramPanelProps {
-  readonly program: Program;
-  readonly step: Step;
-  readonly repeatCommand: string | undefined;
-  /** Whether the user has asked for the official test. They may have changed its options since. */
-  readonly isOfficialTest: boolean;
-  readonly hasOfficialOptions: boolean;
-  readonly onToggleOfficialTest: () => void;
-}
-
-/** Takes the place of the editor. */
-function ProgramPanel(props: ProgramPanelProps): JSX.Element {
-  const { program, step, repeatCommand, isOfficialTest, onToggleOfficialTest } = props;
-  return (
-    <section class="program" aria-label="Program">
-      <h2>{program.name}</h2>
-      <p>
-        {program.kind === "bin"
-          ? "The test reruns whenever you save a script or rebuild a compiled program."
-          : "The test reruns whenever you save. Virtual time ignores processing time, so the official limits must be checked in real time."}{" "}
-        To test a different challenge, select it at the top.
-      </p>
-      <p>
-        {describeTest(props)}{" "}
-        <button type="button" class="link" onClick={onToggleOfficialTest}>
-          {isOfficialTest ? "Back to the short run" : "Run the official test"}
-        </button>
-      </p>
-      <p>To run the official test in a terminal:</p>
-      <pre>{`${program.cliName} challenges ${step.id} --${program.kind} ${shellQuote(program.name)}`}</pre>
-      {repeatCommand !== undefined && (
-        <>
-          <p>To repeat the last run:</p>
-          <pre>{repeatCommand}</pre>
-        </>
-      )}
-    </section>
-  );
-}
-
-function describeTest({ isOfficialTest, hasOfficialOptions }: ProgramPanelProps): string {
-  if (!isOfficialTest) return "This is a short run.";
-  return hasOfficialOptions
-    ? "This is the challenge’s official test."
-    : "This is the official test, with your changes.";
+/** Puts the initial step into the URL, and follows the browser's back and forward buttons. */
+function useStepInUrl(initialStep: Step, showStep: (step: Step) => void): void {
+  useEffect(() => {
+    history.replaceState(null, "", `#${initialStep.id}`);
+    const onPopState = (): void => {
+      const target = findStep(location.hash.slice(1));
+      if (target !== null) showStep(target);
+    };
+    addEventListener("popstate", onPopState);
+    return () => removeEventListener("popstate", onPopState);
+  }, []);
 }
 
 function createProgramWorkspace(step: Step, version: string, isRealTime: boolean): Workspace {

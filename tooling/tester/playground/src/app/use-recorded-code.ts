@@ -1,4 +1,7 @@
-/** Records the code of a failed run. The replay has a worker of its own, so that no verdict waits for it. */
+/**
+ * Replays a failed run to record the lines that it executed. The replay uses a separate worker, so that it
+ * never delays a verdict.
+ */
 import type { RunCode } from "@gossip-glomers/trace";
 import { useEffect, useState } from "preact/hooks";
 import { documentParsed, readEmbedded } from "../embedded.ts";
@@ -9,7 +12,10 @@ import type { ReplayEnvelope } from "../worker/messages.ts";
 const REPLAY_DELAY_MS = 300;
 const REPLAY_TIMEOUT_MS = 25_000;
 
-/** The report places its controls differently if it has code. This keeps them still when the listing arrives. */
+/**
+ * A placeholder until the replay ends. The report's layout depends on whether it has code, so this keeps its
+ * controls from moving when the listing arrives.
+ */
 const NO_CODE: RunCode = { sources: [], executions: [] };
 
 interface Recording {

@@ -6,7 +6,7 @@ import type { SimulateRequest } from "../worker/messages.ts";
 import type { Workspace } from "../workspace/workspace.ts";
 import { type CompileResult, compile } from "./compile.ts";
 
-/** Most changes are to the partition, the seed or an option, and need no new compilation. */
+/** Caches the last compilation, because most changes affect only the partition, the seed or an option. */
 let cache: { readonly source: string; readonly result: CompileResult } | null = null;
 
 /** Compiles a workspace into a request for the worker. A syntax error gives a stopped run instead. */

@@ -9,13 +9,13 @@ const TERMINATED_STRING = /^(["'])(?:[^\\]|\\.)*\1$/s;
 export function findUnterminatedString(tree: Tree, source: string): SyntaxNode | null {
   const cursor = tree.cursor();
   while (cursor.next()) {
-    const isUnterminated =
-      cursor.name === "String"
-        ? !TERMINATED_STRING.test(source.slice(cursor.from, cursor.to))
-        : cursor.name === "TemplateString" &&
-          cursor.to === source.length &&
-          cursor.node.lastChild?.type.isError;
-    if (isUnterminated) return cursor.node;
+    if (isUnterminated(cursor.node, source)) return cursor.node;
   }
   return null;
+}
+
+function isUnterminated(node: SyntaxNode, source: string): boolean {
+  if (node.name === "String") return !TERMINATED_STRING.test(source.slice(node.from, node.to));
+  // An unterminated template extends to the end of the file, where the parser adds an error node.
+  return node.name === "TemplateString" && node.to === source.length && node.lastChild?.type.isError === true;
 }

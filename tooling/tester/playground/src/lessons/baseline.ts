@@ -1,6 +1,7 @@
 /**
- * The node that a step is compared with. Step 5c aims to send fewer messages than the user's 5b solution, or else
- * than ours. `@gossip-glomers/challenges` decides the comparison, as it does in the terminal.
+ * Chooses the *baseline*: the node that a step is compared with. Step 5c aims to send fewer messages than the
+ * user's solution of 5b, or than ours if the user has none. `@gossip-glomers/challenges` makes the
+ * comparison, as it does in the terminal.
  */
 import { getOfficialLimits } from "@gossip-glomers/report/play";
 import type { SavedWork } from "../workspace/saved-work.ts";
@@ -22,7 +23,10 @@ function findBaselineStep(stepId: string): Step | null {
   return limit === undefined ? null : getStep(limit.lessThanPart);
 }
 
-/** Prefers the first solution that differs from the code, so that solving 5b again does not raise the bar. */
+/**
+ * Returns the user's oldest solution of the baseline step that differs from the current code, or else the
+ * oldest. A later, better solution of 5b therefore does not make 5c harder.
+ */
 export function findOwnBaseline({ step: stepId, code }: Workspace, saved: SavedWork): Workspace["baseline"] {
   const step = findBaselineStep(stepId);
   const solutions = step === null ? [] : saved.listPassedCode(step);
@@ -33,7 +37,7 @@ export function findBaselineNode({ step: stepId, code, baseline }: Workspace): B
   const baselineStep = findBaselineStep(stepId);
   if (baselineStep === null) return null;
   const baselineCode = baseline ?? getSolution(baselineStep);
-  // The starter code is our solution of the previous step, in any release's version.
+  // The starter code is our solution of the previous step, so treat all released versions of it as equal.
   const step = getStep(stepId);
   const isSameProgram =
     code === baselineCode || (isStarterCode(step, code) && isStarterCode(step, baselineCode));

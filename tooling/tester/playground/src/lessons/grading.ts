@@ -1,9 +1,10 @@
 /**
- * Grades a step.
+ * Grades a step of the playground, which is one part of a challenge, such as 3d.
  *
- * The displayed run can pass by luck, or because its settings were changed. So grading first repeats the
- * step's default short run, then uses the same test plan and verdict logic as `glomers challenges`. The
- * official test runs with several seeds, and alone decides the part's limits.
+ * The *short run* is the quick test that follows every edit. It can pass by luck, or because the user changed
+ * its settings. So grading first repeats it with the step's defaults, and then uses the same test plan and
+ * verdict logic as `glomers challenges`. The official test runs with several seeds, and alone decides the
+ * part's limits.
  */
 import {
   type Condition,
@@ -71,40 +72,51 @@ export async function gradeStep(
     return { failure: explainFailure(part, latest, findBrokenCondition(step, shortResponse)), warning };
 
   const plan = planRuns(part);
+  // The extra tests run only with the first seed. Later seeds reuse their evidence.
   const extraTestEvidence: Evidence[] = [];
   for (const seed of seeds) {
     const evidence = [...extraTestEvidence];
-    for (
-      let planned = findNextRun(part, plan, evidence);
-      planned !== null;
-      planned = findNextRun(part, plan, evidence)
-    ) {
+    for (;;) {
+      const planned = findNextRun(part, plan, evidence);
+      if (planned === null) break;
       const run = { planned, options: planned.args.map(shellQuote).join(" "), seed };
       const response = await execute(run);
       if (response === null) return null;
       latest = { run, response };
-      warning ??= findWarning(response);
-      if (planned.kind === "official") warning ??= explainMissedComparison(response);
-      const advice = isAdvisory(planned.name) ? describeFailure(response) : null;
-      if (advice !== null) warning ??= { headline: advice, because: planned.difference ?? "" };
-      // A stopped run, such as an endless loop, returns no evidence, so count it as a crash.
-      const facts: Evidence = response.evidence ?? {
-        run: planned.name,
-        status: "crashed",
-        problem: "crash",
-        check: response.failedCheck ?? null,
-        metrics: [],
-      };
-      evidence.push(facts);
-      if (planned.kind === "extra") extraTestEvidence.push(facts);
+      warning ??= findPlannedRunWarning(planned, response);
+      const runEvidence = toEvidence(planned, response);
+      evidence.push(runEvidence);
+      if (planned.kind === "extra") extraTestEvidence.push(runEvidence);
     }
     const verdict = decide(part, evidence);
     if (verdict.outcome !== "passed")
       return { failure: explainFailure(part, latest, verdict.condition, verdict), warning };
-    const [close] = describeCloseVerdict(verdict);
-    if (close !== undefined) warning ??= { headline: close.headline, because: close.cause };
+    const [closeWarning] = describeCloseVerdict(verdict);
+    if (closeWarning !== undefined)
+      warning ??= { headline: closeWarning.headline, because: closeWarning.cause };
   }
   return { failure: null, warning };
+}
+
+function findPlannedRunWarning(planned: PlannedRun, response: RunResponse): Headline | null {
+  const missedComparison = planned.kind === "official" ? explainMissedComparison(response) : null;
+  const warning = findWarning(response) ?? missedComparison;
+  if (warning !== null) return warning;
+  // An advisory test cannot fail the step, so its failure becomes a warning.
+  const failure = isAdvisory(planned.name) ? describeFailure(response) : null;
+  return failure === null ? null : { headline: failure, because: planned.difference ?? "" };
+}
+
+/** A stopped run, such as an endless loop, returns no evidence, so this counts it as a crash. */
+function toEvidence(planned: PlannedRun, response: RunResponse): Evidence {
+  if (response.evidence !== undefined) return response.evidence;
+  return {
+    run: planned.name,
+    status: "crashed",
+    problem: "crash",
+    check: response.failedCheck ?? null,
+    metrics: [],
+  };
 }
 
 /** Whether the displayed run leaves a chance that the code passes. Grading is costly, so it starts only then. */
@@ -135,19 +147,29 @@ function findBrokenCondition(step: Step, response: RunResponse): Condition | nul
 function explainFailure(
   part: Part,
   graded: GradedRun,
-  decided: Condition | null,
+  brokenCondition: Condition | null,
   verdict?: Verdict,
 ): StepFailure {
   const violation = verdict?.violation;
   if (violation)
-    return { ...graded, condition: decided, headline: violation.headline, because: violation.because };
+    return {
+      ...graded,
+      condition: brokenCondition,
+      headline: violation.headline,
+      because: violation.because,
+    };
   const { response } = graded;
   const leadsWithFinding = response.kind === "finished" && response.data.summary.leadsWithFinding;
-  const condition = findHeadlineCondition(part, leadsWithFinding ? response.data.findings : [], decided);
+  const condition = findHeadlineCondition(
+    part,
+    leadsWithFinding ? response.data.findings : [],
+    brokenCondition,
+  );
   const headline = describeFailure(response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
   const cause = explainViolatedLimit(response)?.because ?? "";
-  const [close] = verdict === undefined ? [] : describeCloseVerdict(verdict);
-  const because = close === undefined ? cause : `${cause} ${close.headline} ${close.cause}`.trim();
+  const [closeWarning] = verdict === undefined ? [] : describeCloseVerdict(verdict);
+  const because =
+    closeWarning === undefined ? cause : `${cause} ${closeWarning.headline} ${closeWarning.cause}`.trim();
   return { ...graded, condition, headline, because };
 }
 
@@ -179,7 +201,9 @@ export function explainMissedGoal(response: RunResponse): Headline | null {
   return explainFirstGoal(response.limits.filter(({ metric }) => metric === null));
 }
 
-/** Explains a missed comparison with another step. As in the terminal, only the official test's counts. */
+/**
+ * Explains a missed comparison with another step. As in the terminal, this applies only to the official test.
+ */
 function explainMissedComparison(response: RunResponse): Headline | null {
   if (response.kind === "stopped") return null;
   return explainFirstGoal(response.limits.filter(({ metric }) => metric !== null));

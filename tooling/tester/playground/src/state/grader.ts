@@ -51,7 +51,10 @@ export function hasPassed({ passedRuns, totalRuns }: Grading): boolean {
   return passedRuns === totalRuns;
 }
 
-/** Whether a pass solves the step. It does not if the user has merely opened a link, or the step itself. */
+/**
+ * Whether a pass solves the step. Unchanged code from a link does not count, and neither does the starter
+ * code.
+ */
 export function canSolve({ step, code, isLinkCode }: Submission): boolean {
   return !isLinkCode && code !== getStarterCode(getStep(step));
 }
@@ -83,6 +86,11 @@ export class Grader {
     if (this.findGrading(submission)?.failure != null) this.#jobsByStep.delete(submission.step);
   }
 
+  /**
+   * Cancels the grading of the step's previous code, and queues this submission unless it has been graded.
+   *
+   * @param mayPass - whether the short run leaves a chance of passing. If not, nothing is queued.
+   */
   follow(submission: Submission, mayPass: boolean): void {
     const previous = this.#jobsByStep.get(submission.step);
     if (previous !== undefined && !isSameSubmission(previous.grading, submission)) {
@@ -165,7 +173,7 @@ async function grade(
     grading = { ...grading, passedRuns: Math.min(grading.passedRuns + 1, totalRuns - 1) };
     return response;
   });
-  // The runner is about to grade another step, which this signal must not cancel.
+  // Remove the listener, so that this signal cannot cancel the next step that the runner grades.
   signal.removeEventListener("abort", cancel);
   if (result === null) return;
 

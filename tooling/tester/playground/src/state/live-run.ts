@@ -39,7 +39,11 @@ export class LiveRun {
     this.#result = result;
   }
 
-  /** @param isIncomplete whether an edit left the cursor at a gap, as in `node.send(other, )` */
+  /**
+   * Starts a run if the workspace has changed.
+   *
+   * @param isIncomplete whether an edit left the cursor at a gap, as in `node.send(other, )`
+   */
   follow(workspace: Workspace, isIncomplete = false): void {
     const previous = this.#workspace;
     if (previous !== null && isSameWorkspace(previous, workspace)) return;

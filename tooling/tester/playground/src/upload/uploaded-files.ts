@@ -18,24 +18,15 @@ export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
  */
 export function listRuns(files: UploadedFiles): readonly string[] {
   const fileSystem = createMemoryFiles(files);
-  const paths = [...files.keys()];
-  // A shrunk run appears on the page of its original.
-  const isShrunkVersion = (folder: string): boolean =>
-    getBaseName(folder) === SHRUNK_FOLDER && isRun(getDirName(folder), fileSystem);
-  const runFolders = [...new Set(paths.map(getDirName))].filter(
-    (folder) => isRun(folder, fileSystem) && !isShrunkVersion(folder),
-  );
+  const runFolders = listRunFolders(files);
   const abortedFolders = runFolders.filter((folder) => isAbortedRun(folder, fileSystem));
-  const historyFiles =
-    abortedFolders.length < runFolders.length
-      ? []
-      : paths.filter((path) => isNamedLikeHistory(getBaseName(path)));
-  // If there is no run folder, offer even the files without operations, so that the user learns what is wrong
-  // with them.
-  const found = [
-    ...runFolders,
-    ...historyFiles.filter((path) => runFolders.length === 0 || hasOperations(path, files)),
-  ];
+  const found = [...runFolders];
+  if (runFolders.length === 0) {
+    // Offer even the files without operations, so that the user learns what is wrong with them.
+    found.push(...listHistoryFiles(files));
+  } else if (abortedFolders.length === runFolders.length) {
+    found.push(...listHistoryFiles(files).filter((path) => hasOperations(path, files)));
+  }
   // Ignore a stray jepsen.log next to a store or to history files, so that it does not hide them.
   const strayLogFolders = abortedFolders.filter((folder) =>
     found.some((path) => path.startsWith(`${folder}/`)),
@@ -44,8 +35,21 @@ export function listRuns(files: UploadedFiles): readonly string[] {
   // Skip Maelstrom's `latest` and `current` links, which duplicate the newest runs in an archived store.
   const withoutLinks = candidates.filter((path) => !["latest", "current"].includes(getBaseName(path)));
   const runs = withoutLinks.length > 0 ? withoutLinks : candidates;
-  // A run's folder is named after its start time.
+  // Sort by name, because a run's folder is named after its start time.
   return runs.sort((a, b) => (getBaseName(a) < getBaseName(b) ? -1 : 1));
+}
+
+/** Skips the folders of shrunk runs, because each appears on the page of its original run. */
+function listRunFolders(files: UploadedFiles): readonly string[] {
+  const fileSystem = createMemoryFiles(files);
+  const isShrunkRun = (folder: string): boolean =>
+    getBaseName(folder) === SHRUNK_FOLDER && isRun(getDirName(folder), fileSystem);
+  const folders = new Set([...files.keys()].map(getDirName));
+  return [...folders].filter((folder) => isRun(folder, fileSystem) && !isShrunkRun(folder));
+}
+
+function listHistoryFiles(files: UploadedFiles): readonly string[] {
+  return [...files.keys()].filter((path) => isNamedLikeHistory(getBaseName(path)));
 }
 
 function hasOperations(path: string, files: UploadedFiles): boolean {
@@ -75,7 +79,7 @@ const VERDICT_TAIL_BYTES = 100;
 export function readStoredVerdict(runPath: string, files: UploadedFiles): StoredVerdict | undefined {
   const summary = readSummary(new TextDecoder().decode(files.get(`${runPath}/page.html`)));
   if (summary !== null && !summary.isRejudged) return summary.outcome;
-  // Maelstrom and earlier releases store no summary.
+  // Fall back to the run's other files, because Maelstrom and earlier releases store no summary.
   if (readStoredPart(runPath, createMemoryFiles(files))?.finding) return "failed";
   const tail = files.get(`${runPath}/results.edn`)?.subarray(-VERDICT_TAIL_BYTES);
   const [, valid = ""] = /:valid\? :?(\w+)\}\s*$/.exec(new TextDecoder().decode(tail)) ?? [];

@@ -18,7 +18,7 @@ export class ErrorTracker {
   #logged: LineNote | null = null;
   #fatal: StoppedRun | null = null;
   /** A caught error or a suspicious action. It may be intended, so it is shown only if the run fails. */
-  #likelySlip: LineNote | null = null;
+  #likelyMistake: LineNote | null = null;
   #lastCallLine: number | null = null;
 
   constructor(code: string) {
@@ -29,7 +29,9 @@ export class ErrorTracker {
     this.#lastCallLine = line;
   }
 
-  /** A call from an earlier turn must not be blamed for a library's error in this one. */
+  /**
+   * Call this when a timer fires, so that an earlier callback's call is not blamed for an error in a library.
+   */
   forgetLastCall(): void {
     this.#lastCallLine = null;
   }
@@ -58,14 +60,14 @@ export class ErrorTracker {
   }
 
   recordCaught(error: unknown): void {
-    this.#likelySlip ??= this.#locateCaught(error);
+    this.#likelyMistake ??= this.#locateCaught(error);
   }
 
   /** @param knownLine defaults to the line of the code that is running */
-  recordLikelySlip(text: string, knownLine?: number): void {
-    if (this.#likelySlip !== null) return;
+  recordLikelyMistake(text: string, knownLine?: number): void {
+    if (this.#likelyMistake !== null) return;
     const line = knownLine ?? findSourceLines(new Error(), this.#lastCallLine)[0];
-    if (line !== undefined) this.#likelySlip = { line, text };
+    if (line !== undefined) this.#likelyMistake = { line, text };
   }
 
   /** The explanation of a run that an error has ended. */
@@ -80,25 +82,26 @@ export class ErrorTracker {
 
   /** The note for a failed run: the first error, the likely mistake, or both. */
   get failureNote(): LineNote | null {
-    return this.#addLikelySlip(this.firstError);
+    return this.#addLikelyMistake(this.firstError);
   }
 
   /** The note for a message storm. Only uncaught errors make peers retry, so logged errors are ignored. */
   get stormNote(): LineNote | null {
-    return this.#addLikelySlip(this.#uncaught);
+    return this.#addLikelyMistake(this.#uncaught);
   }
 
   /** Returns the note for an error that the code keeps catching. */
   explainRetried(error: unknown): LineNote | null {
-    return this.#addLikelySlip(this.#locateCaught(error) ?? this.#uncaught);
+    return this.#addLikelyMistake(this.#locateCaught(error) ?? this.#uncaught);
   }
 
-  #addLikelySlip(note: LineNote | null): LineNote | null {
-    if (note === null || this.#likelySlip === null) return note ?? this.#likelySlip;
+  /** Appends the likely mistake to a note. If there is no note, returns the likely mistake alone. */
+  #addLikelyMistake(note: LineNote | null): LineNote | null {
+    if (note === null || this.#likelyMistake === null) return note ?? this.#likelyMistake;
     const { line, text } = note;
-    if (text === this.#likelySlip.text) return note;
+    if (text === this.#likelyMistake.text) return note;
     const fullStop = text.endsWith(".") || text.endsWith("?") ? "" : ".";
-    return { line, text: `${text}${fullStop} ${this.#likelySlip.text}` };
+    return { line, text: `${text}${fullStop} ${this.#likelyMistake.text}` };
   }
 
   #locate(error: unknown): LineNote | null {

@@ -80,7 +80,7 @@ function createProbes(node: Node, observer: CodeObserver): Readonly<Record<strin
       };
     },
     $unawaited(line: number): void {
-      observer.onLikelySlip("`catch` did not run: `await` is missing before `node.rpc`", line);
+      observer.onLikelyMistake("`catch` did not run: `await` is missing before `node.rpc`", line);
     },
   };
 }

@@ -40,7 +40,7 @@ export interface CodeObserver {
   /** The callback of a global timer is about to run. */
   onTimerCall(): void;
   /** The code did something that is legal but rarely intended. The line defaults to the one that is running. */
-  onLikelySlip(text: string, line?: number): void;
+  onLikelyMistake(text: string, line?: number): void;
 }
 
 export const NULL_OBSERVER: CodeObserver = {
@@ -53,7 +53,7 @@ export const NULL_OBSERVER: CodeObserver = {
   onMissingFeature() {},
   onHandlerCall() {},
   onTimerCall() {},
-  onLikelySlip() {},
+  onLikelyMistake() {},
 };
 
 type AnyDefinition = Definition<object, object>;
@@ -74,7 +74,7 @@ function observeOptionWarnings({ log }: Node, observer: CodeObserver): void {
   const { warn } = log;
   log.warn = (text, ...surplus) => {
     const warning = typeof text === "string" ? readOptionWarning(text) : null;
-    if (warning !== null) observer.onLikelySlip(warning);
+    if (warning !== null) observer.onLikelyMistake(warning);
     warn(text, ...surplus);
   };
 }
@@ -130,7 +130,7 @@ function observeHandlers(node: Node, code: string, observer: CodeObserver): void
     // A library's handler is not in the source, but may call code that is.
     if (offset < 0) return reportErrors(handler, onError);
     const line = code.slice(0, offset).split("\n").length;
-    return reportErrors(reportSlips(definition, handler, line, observer), onError);
+    return reportErrors(reportMistakes(definition, handler, line, observer), onError);
   };
   Object.assign(node, {
     on(definition: AnyDefinition, handler: AnyHandler): void {
@@ -173,7 +173,7 @@ function reportErrors<Args extends unknown[], Result>(
 }
 
 /** Wraps a handler to notice when it reads a field that the request lacks, or returns an invalid reply. */
-function reportSlips(
+function reportMistakes(
   definition: AnyDefinition,
   handler: AnyHandler,
   line: number,
@@ -189,7 +189,7 @@ function reportSlips(
     const isReadByCode = typeof field === "string" && field !== "then" && field !== "toJSON";
     if (isReadByCode && !(field in request) && !optionalFields.has(field)) {
       const fields = Object.keys(request).map((name) => `\`${name}\``);
-      observer.onLikelySlip(`${type} has no \`${field}\`; it has ${fields.join(", ") || "nothing"}`);
+      observer.onLikelyMistake(`${type} has no \`${field}\`; it has ${fields.join(", ") || "nothing"}`);
     }
     return Reflect.get(request, field);
   };
@@ -197,7 +197,7 @@ function reportSlips(
     const isObject = typeof reply === "object" && reply !== null && !Array.isArray(reply);
     if (reply === undefined || isObject || !needsPayload) return;
     const description = Array.isArray(reply) ? "a list" : String(reply);
-    observer.onLikelySlip(`\`${type}\` returned ${description}. Return an object, or nothing`, line);
+    observer.onLikelyMistake(`\`${type}\` returned ${description}. Return an object, or nothing`, line);
   };
   return (request, context) => {
     observer.onHandlerCall(line);
@@ -223,8 +223,8 @@ function findFieldsWithDefaults(handler: AnyHandler): ReadonlySet<string> {
 function observeSends(node: Node, observer: CodeObserver): void {
   const { send, rpc } = node;
   const check = (method: string, definition: AnyDefinition, payload: object | undefined): void => {
-    const slip = findSlipInSend(method, definition, payload);
-    if (slip !== null) observer.onLikelySlip(slip);
+    const mistake = findMistakeInSend(method, definition, payload);
+    if (mistake !== null) observer.onLikelyMistake(mistake);
   };
   Object.assign(node, {
     send(dest: string, definition: AnyDefinition, payload: object, ...surplus: []): void {
@@ -239,7 +239,7 @@ function observeSends(node: Node, observer: CodeObserver): void {
   });
 }
 
-function findSlipInSend(method: string, definition: AnyDefinition, payload: object = {}): string | null {
+function findMistakeInSend(method: string, definition: AnyDefinition, payload: object = {}): string | null {
   // Skip a definition without a type, because the node already reports that mistake.
   if (typeof definition?.type !== "string") return null;
   const { type, replyType, checkRequest } = definition;
@@ -268,7 +268,7 @@ function observeUndefinedFields({ runtime }: Node, observer: CodeObserver): void
       const { type, ...payload } = message.body;
       for (const [field, value] of Object.entries(payload)) {
         if (value !== undefined) continue;
-        observer.onLikelySlip(`${type} is sent without \`${field}\``);
+        observer.onLikelyMistake(`${type} is sent without \`${field}\``);
       }
       send.call(runtime, message);
     },

@@ -1,4 +1,7 @@
-/** Replays a failed run with the CLI's recorder, for the code listing. */
+/**
+ * Replays a failed run with the CLI's recorder, which collects the executed lines for the report's code
+ * listing. The recording is valid only if the replay produces the same events as the original run.
+ */
 
 import { withVirtualTimeDefaults } from "@gossip-glomers/challenges";
 import { isStormFinding } from "@gossip-glomers/diagnostics";
@@ -34,7 +37,7 @@ import { SOURCE_FILE, setStackTraceLimit } from "./stack.ts";
 
 type RecorderBundle = typeof import("../recorder/bundle.ts");
 
-/** Far below the CLI's limit, because a tab has less memory. */
+/** This limit is far below the CLI's, because a browser tab has less memory. */
 const MAX_RECORDED_LINES = 200_000;
 
 /** Returns null if the replay differs from the run, throws or is too large. */
@@ -85,6 +88,9 @@ async function recordCode(
   return executions.length === 0 ? null : { sources, executions };
 }
 
+/**
+ * Creates a simulated cluster whose nodes run the instrumented source, and report their lines to `recorder`.
+ */
 function createRecordedEnvironment(
   source: string,
   recorder: Recorder,

@@ -1,6 +1,10 @@
 /**
  * Stops the user's code in an endless loop, or before its trace exhausts memory. The checks run inside that
  * code, because a browser has no thread that could interrupt it.
+ *
+ * A *step* is a call or a loop iteration. The run makes *progress* whenever it adds an event to the trace,
+ * except for log lines at an unchanged simulated time. The code is *stalled* between two such events, and too
+ * long a stall counts as an endless loop.
  */
 import type { Check } from "@gossip-glomers/challenges";
 import { explainStorm, renderFinding } from "@gossip-glomers/diagnostics";
@@ -24,7 +28,10 @@ import { chooseWording } from "./wording.ts";
 const MAX_STALLED_STEPS = 10_000_000;
 /** Logging is slow, so code that logs would time out before it reached the limit on steps. */
 const MAX_STALLED_LOG_LINES = 50_000;
-/** A call may exceed those limits by this much, so that a loop is stopped at its own line, and not at a call in it. */
+/**
+ * Calls get this much more than the limits above, so that a loop is stopped at its own line rather than at a
+ * call in its body.
+ */
 const CALL_MARGIN = 1000;
 /**
  * Stops code that catches its own bug and retries forever. The limit is low enough to trigger before the
@@ -64,7 +71,7 @@ export class RunGuard {
   #notSupportedCount = 0;
   #stopError: Error | null = null;
 
-  /** What the code has done since it last made progress. */
+  /** Counts the code's steps, log lines and caught errors since the run last made progress. */
   #stall = createStall();
   #hasLooped = false;
   readonly #iterationsByLine: Uint32Array;
@@ -105,7 +112,7 @@ export class RunGuard {
   countCaughtError(error: unknown): void {
     this.#stall.caughtErrors += 1;
     if (this.#stall.caughtErrors < MAX_STALLED_CAUGHT_ERRORS) return;
-    this.#stopAtNote(this.#errors.explainRetried(error));
+    this.#stopIfError(this.#errors.explainRetried(error));
   }
 
   countEvent(event: TraceEvent): void {
@@ -147,7 +154,7 @@ export class RunGuard {
    * the unsupported request forever.
    */
   #stopForMissingHandler(error: SendEvent): never {
-    this.#stopAtNote(this.#errors.stormNote);
+    this.#stopIfError(this.#errors.stormNote);
     const request = Journal.of(runOfEvents(this.#events)).requestOf(error);
     this.#stop(
       createStoppedRun(
@@ -162,7 +169,7 @@ export class RunGuard {
     // every event.
     if (this.#stopError !== null) throw this.#stopError;
     // A handler that throws makes its peers retry, so the error is the better explanation.
-    this.#stopAtNote(this.#errors.stormNote);
+    this.#stopIfError(this.#errors.stormNote);
     const run = runOfEvents(this.#events);
     const messages = [...run.messages.values()];
     const [finding] = explainStorm(run);
@@ -189,7 +196,8 @@ export class RunGuard {
       ? MAX_EVENTS.grading
       : Math.min(MAX_EVENTS.shortRun, MAX_EVENTS_PER_SIMULATED_SECOND * (1 + simulatedSeconds));
     if (this.#events.length < maxEvents) return false;
-    // The simulator limits the logs itself. They count only if the node has thrown an error, which they may repeat.
+    // Do not count log lines, because the simulator limits them itself. The exception is a node that has
+    // thrown an error, because its log lines may be repeats of that error.
     const hasThrown = this.#stopError === null && this.#errors.stormNote !== null;
     return hasThrown || this.#events.length - this.#logLineCount >= maxEvents;
   }
@@ -199,7 +207,7 @@ export class RunGuard {
     return performance.now() - this.#startedAtMs > SHORT_RUN_TIMEOUT_MS;
   }
 
-  #stopAtNote(note: LineNote | null): void {
+  #stopIfError(note: LineNote | null): void {
     if (note !== null) this.#stop(createCodeErrorRun(note));
   }
 

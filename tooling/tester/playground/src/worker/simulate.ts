@@ -87,26 +87,13 @@ export async function simulate(
   };
   const locateError = (error: unknown): readonly SourceLocation[] =>
     trackers.errors.listLines(error).map((line) => ({ file: SOURCE_FILE, line }));
-  let reportedSeconds = 0;
-  const onEvent = (event: TraceEvent): void => {
-    const seconds = Math.floor(event.at / 1e9);
-    if (seconds > reportedSeconds) {
-      reportedSeconds = seconds;
-      onProgress(seconds);
-    }
-    if (event.kind === "send") trackers.lines.recordSend(event);
-    guard.countEvent(event);
-  };
+  const onEvent = createEventListener(trackers.lines, guard, onProgress);
 
   let options: TestOptions;
   let outcome: RunOutcome;
   try {
     const argv = splitShellWords(request.options);
-    options = withVirtualTimeDefaults(parseTestArguments([...argv, "--module", SOURCE_FILE]));
-    // Reject options that could inject a shell command. Options may come from a shared link, and end up in a
-    // command line that the user copies.
-    if (options.subject.build !== undefined) throw new OptionError("--build works only on the command line");
-    if (options.subject.env !== undefined) throw new OptionError("--env works only on the command line");
+    options = parseOptions(argv);
     outcome = await runAndJudge({
       options,
       seed: request.seed,
@@ -114,7 +101,7 @@ export async function simulate(
       // Each node has its own globals, but built-in objects and imported packages are common to all.
       mayShareState: true,
       omitsCostlyWarnings: request.isGrading,
-      // The terminal makes the planned runs too, and both must stop the same storms.
+      // A planned run is one of the challenge's tests. The CLI runs those too, so apply the same storm limit.
       limitsStorms: Boolean(request.planned),
       trace: { write: onEvent },
       again: buildRepeatCommand(["test", "--module", SOURCE_FILE, ...argv], [], request.seed),
@@ -134,6 +121,34 @@ export async function simulate(
   return {
     ...response,
     evidence: examineRun(withoutTargets(part), request.planned, { outcome, options }),
+  };
+}
+
+/** @throws {OptionError} if the options are invalid, or not allowed in the playground */
+function parseOptions(argv: readonly string[]): TestOptions {
+  const options = withVirtualTimeDefaults(parseTestArguments([...argv, "--module", SOURCE_FILE]));
+  // Reject options that could inject a shell command. Options may come from a shared link, and end up in a
+  // command line that the user copies.
+  if (options.subject.build !== undefined) throw new OptionError("--build works only on the command line");
+  if (options.subject.env !== undefined) throw new OptionError("--env works only on the command line");
+  return options;
+}
+
+/** Returns a listener that passes each trace event to the line tracker and the guard, and reports progress. */
+function createEventListener(
+  lines: LineTracker,
+  guard: RunGuard,
+  onProgress: (simulatedSeconds: number) => void,
+): (event: TraceEvent) => void {
+  let reportedSeconds = 0;
+  return (event) => {
+    const seconds = Math.floor(event.at / 1e9);
+    if (seconds > reportedSeconds) {
+      reportedSeconds = seconds;
+      onProgress(seconds);
+    }
+    if (event.kind === "send") lines.recordSend(event);
+    guard.countEvent(event);
   };
 }
 
@@ -171,7 +186,7 @@ function createObserver({ lines, errors }: Trackers, guard: RunGuard): CodeObser
     onMissingFeature: (error) => guard.stopForMissingFeature(error),
     onHandlerCall: (line) => errors.recordCall(line),
     onTimerCall: () => errors.forgetLastCall(),
-    onLikelySlip: (text, line) => errors.recordLikelySlip(text, line),
+    onLikelyMistake: (text, line) => errors.recordLikelyMistake(text, line),
   };
 }
 
@@ -204,7 +219,8 @@ async function explainRun(
     findings[0] = { ...lead, story: leadWithError(lead.story, error, findings) };
 
   // The summary must repeat the playground's wording of its finding.
-  const { headline, because } = (data.summary.leadsWithFinding && findings[0]?.story) || data.summary;
+  const leadingStory = data.summary.leadsWithFinding ? findings[0]?.story : undefined;
+  const { headline, because } = leadingStory ?? data.summary;
   const summary = { ...data.summary, headline, because };
 
   const needsTrace = !request.isGrading || !isValid;

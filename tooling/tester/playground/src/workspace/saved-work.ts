@@ -42,7 +42,9 @@ export interface Version {
 const LAST_STEP_KEY = "glomers step";
 const VERSION_PREFIX = "glomers version ";
 const PASSED_ID_PREFIX = "passed-";
-/** The keys in which earlier releases saved code that may be in no version. */
+/**
+ * The keys in which earlier releases saved code. That code may not exist as a version, so we list it as one.
+ */
 const CODE_SLOTS = ["passed", "code", "earlier", "solved"] as const;
 
 export class SavedWork {

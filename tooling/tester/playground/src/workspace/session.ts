@@ -1,15 +1,15 @@
 /**
- * The workspace of one tab, and the rules for saving it.
+ * The workspace of one tab (a step, its code and its settings), and the rules for saving it.
  *
- * The first edit after the code was opened or replaced starts a new version, and later edits update that version.
- * So the starter code, the solution, a link and another tab never overwrite anything that the user typed. Code
- * that passes grading is also saved as a separate version, which never changes.
+ * The first edit after the code was opened or replaced starts a new *version*, and later edits update that
+ * version. So the starter code, the solution, a link and another tab never overwrite anything that the user
+ * typed. Code that passes grading is also saved as a separate version, which never changes.
  *
- * A link is a workspace of its own. Edits to it are saved as a version, but it never changes the code or the
- * settings with which the step opens. A test that failed grading is shown as a *preview*, whose settings
- * temporarily override those of the workspace.
+ * A shared link opens a separate workspace. Edits to it are saved as a version, but it never changes the code
+ * or the settings with which the step opens. A test that failed grading is shown as a *preview*, whose
+ * settings temporarily override those of the workspace.
  *
- * The tab's own storage holds its workspace under `glomers tab`, so that a reload shows the same again.
+ * The tab's `sessionStorage` holds its workspace under `glomers tab`, so that a reload restores it.
  */
 import { findOwnBaseline } from "../lessons/baseline.ts";
 import { getStarterCode, isSolution } from "../lessons/sources.ts";
@@ -32,9 +32,9 @@ import {
   type Workspace,
 } from "./workspace.ts";
 
-/** Where the workspace came from. A link to code that the user already has contains no `foreignCode`. */
+/** The workspace's origin. `otherUsersCode` is the link's code, or null if the user already has that code. */
 type Source =
-  | { readonly link: "opened"; readonly hash: string; readonly foreignCode: string | null }
+  | { readonly link: "opened"; readonly hash: string; readonly otherUsersCode: string | null }
   | { readonly link: Exclude<LinkStatus, "opened"> | null };
 
 interface Preview {
@@ -62,14 +62,18 @@ export class Session {
     this.#workspace = initial.workspace;
     const { hash, sharedHash, state } = parseStoredTab(tabStorage.get(TAB_KEY)) ?? {};
     if (state !== undefined && sharedHash === initial.hash) {
+      // The tab was reloaded after Share put a link in its URL. The workspace is still the user's own.
       this.open({ workspace: saved.loadWorkspace(this.#step), link: null, hash: this.hash }, state);
       this.recordSharedLink(initial.hash);
     } else if (state === undefined || hash !== initial.hash) {
+      // The tab is new, or the user navigated to another URL.
       this.open(initial);
     } else if (initial.link === null && state.code === getStarterCode(this.#step)) {
-      // A tab that only showed the starter code opens the code of other tabs, but keeps its own settings.
+      // The reloaded tab showed only the starter code, so load the code that other tabs may have saved since.
+      // Keep this tab's settings.
       this.open(initial, { ...state, code: initial.workspace.code });
     } else {
+      // The tab was reloaded, so restore what it showed.
       this.open(initial, state);
     }
   }
@@ -79,7 +83,7 @@ export class Session {
     return { ...workspace, ...this.#preview?.settings };
   }
 
-  /** Code that can solve the step is compared with the user's own baseline, even if it began as a link. */
+  /** The code to grade. Unless it is a link's unchanged code, it is compared with the user's own baseline. */
   get submission(): Submission {
     const { isLinkCode } = this;
     const { step, code, baseline } = isLinkCode ? this.#workspace : this.#withOwnBaseline(this.#workspace);
@@ -106,7 +110,7 @@ export class Session {
 
   /** Whether the editor shows someone else's code, unchanged. */
   get isLinkCode(): boolean {
-    return this.#source.link === "opened" && this.#workspace.code === this.#source.foreignCode;
+    return this.#source.link === "opened" && this.#workspace.code === this.#source.otherUsersCode;
   }
 
   get #step(): Step {
@@ -129,7 +133,7 @@ export class Session {
       this.#source = { link: null };
     } else {
       const isKnown = code === own.code || this.#saved.findVersion(this.#step, code) !== null;
-      this.#source = { link, hash, foreignCode: isKnown ? null : code };
+      this.#source = { link, hash, otherUsersCode: isKnown ? null : code };
     }
     this.#startRevision();
     this.#saveTabState();
@@ -142,7 +146,7 @@ export class Session {
   editCode(code: string): void {
     const origin = this.#findOrigin(code);
     this.#workspace = { ...this.#workspace, code };
-    // An undo can return to the link's code, which must not become the user's.
+    // Do not save the link's code as the user's version if an undo has restored it.
     if (!this.isLinkCode) {
       this.#version = { code, origin, editedAt: Date.now() };
       this.#versionId ??= createVersionId();
