@@ -1,6 +1,7 @@
 /**
- * Measures the peak memory of the page while it grades our solution of a step: the high-water mark of the resident
- * set of Chromium's renderer, which holds the page and its workers. It reads `/proc`, so it needs Linux.
+ * Measures the peak memory of the page while it grades our solution of a step: the high-water mark of the
+ * resident set of Chromium's renderer, which holds the page and its workers. It reads `/proc`, so it needs
+ * Linux.
  *
  *     node bench/memory.ts [--page OTHER/dist/index.html] [STEP…]
  */

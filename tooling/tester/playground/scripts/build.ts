@@ -1,8 +1,10 @@
 /**
- * Builds the playground as one self-contained HTML file. `--parts` prints the sizes, and what each bundle consists of.
+ * Builds the playground as one self-contained HTML file. `--parts` prints the sizes, and what each bundle
+ * consists of.
  *
- * The order within the page is chosen for a quick first result: styles, fonts, the precomputed runs and the app
- * come first. The worker, the editor, the recorder and the take-home files follow as inert text (see `src/embedded.ts`).
+ * The order within the page is chosen for a quick first result: styles, fonts, the precomputed runs and the
+ * app come first. The worker, the editor, the recorder and the take-home files follow as inert text (see
+ * `src/embedded.ts`).
  */
 import { hash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -60,8 +62,8 @@ function readFontFaces(): string {
 }
 
 /**
- * Escapes a script so that it cannot close its element. Also escapes everything outside ASCII, because a single
- * such character makes the browser parse the whole page more slowly.
+ * Escapes a script so that it cannot close its element. Also escapes everything outside ASCII, because a
+ * single such character makes the browser parse the whole page more slowly.
  */
 function escapeScript(script: string): string {
   return script

@@ -3,8 +3,8 @@
  *
  * The page's state is a workspace: a step, the code, the options of a run, and a seed. Whenever it changes, a
  * worker runs the code in virtual time, with the same engine as `glomers test`, and returns the verdict, the
- * trace and an explanation. The compiler instruments the code with line numbers, so every message can be traced
- * to the line that sent it, and the editor marks the line that caused a failure.
+ * trace and an explanation. The compiler instruments the code with line numbers, so every message can be
+ * traced to the line that sent it, and the editor marks the line that caused a failure.
  *
  * The page is one HTML file that needs no server. A shared link runs someone else's code, which
  * `worker/main.ts` confines.

@@ -1,4 +1,7 @@
-/** Stops the page's script in an old browser. Import this first, because other modules fail there as they load. */
+/**
+ * Stops the page's script in an old browser. Import this first, because other modules fail there as they
+ * load.
+ */
 import { checkBrowser } from "@gossip-glomers/report/check-browser";
 
 const root = document.getElementById("app");

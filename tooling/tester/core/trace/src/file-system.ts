@@ -1,8 +1,8 @@
 /**
  * File helpers for the packages that run on Node.js.
  *
- * The functions that test or list a path never throw, and neither do those named `…IfPresent`. They treat what
- * cannot be examined as missing, because a path may come from a node's output, or vanish while we look.
+ * The functions that test or list a path never throw, and neither do those named `…IfPresent`. They treat
+ * what cannot be examined as missing, because a path may come from a node's output, or vanish while we look.
  */
 import { randomUUID } from "node:crypto";
 import {

@@ -27,7 +27,9 @@ export interface Operation {
   readonly error?: Datum;
   /** An unexpected exception in the client, such as a malformed reply. It makes the operation `info`. */
   readonly exception?: OperationException;
-  /** The `:node` of a history file: the server that the client used. Reports name it, and checkers ignore it. */
+  /**
+   * The `:node` of a history file: the server that the client used. Reports name it, and checkers ignore it.
+   */
   readonly server?: string;
   /** Set on the final reads of broadcast and the counters. */
   readonly final?: true;

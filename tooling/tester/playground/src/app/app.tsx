@@ -45,8 +45,7 @@ export function App({ createWorker, session, initialRun }: Props): JSX.Element {
   const recordedCode = useRecordedCode(createWorker, run);
 
   const [pane, setPane] = useState<Pane>("lesson");
-  // If a link is unreadable, switch to the code pane, which has the message about it. A phone shows only one
-  // pane.
+  // A phone shows only one pane, so switch to the one with the message about an unreadable link.
   useEffect(() => {
     if (link === "damaged" || link === "newer") setPane("code");
   }, [link]);
@@ -78,7 +77,7 @@ export function App({ createWorker, session, initialRun }: Props): JSX.Element {
     <SettingsNotice
       settings={workspace}
       defaults={createWorkspace(step)}
-      isRunStopped={run?.response.kind === "stopped" && run.response.line === null}
+      isRunStopped={isStoppedWithoutLine(run)}
       onChangeSettings={changeSettings}
     />
   );
@@ -170,6 +169,10 @@ function chooseLimits(step: Step, run: DisplayedRun | null, grading: Grading | n
   if (run?.response.kind === "finished") return run.response.limits;
   // List every limit even without a result, so that the editor below does not move while the user types.
   return [...listUnmeasuredLimits(step.id), ...listRules(step.id).map(createUncheckedRule)];
+}
+
+function isStoppedWithoutLine(run: DisplayedRun | null): boolean {
+  return run?.response.kind === "stopped" && run.response.line === null;
 }
 
 function getLineNote(response: RunResponse): LineNote | null {

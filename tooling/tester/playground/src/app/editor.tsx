@@ -1,4 +1,6 @@
-/** Wraps `editor/code-editor.ts` as a component. That module is loaded later, so only its types are imported. */
+/**
+ * Wraps `editor/code-editor.ts` as a component. That module is loaded later, so only its types are imported.
+ */
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { CodeEditor, createCodeEditor, EditorCallbacks, EditorMarks } from "../editor/code-editor.ts";

@@ -21,8 +21,9 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
   const { step, onSelectStep, isExternalProgram = false } = taskProps;
   const [tab, setTab] = useState<Tab>("Task");
   const [isCollapsed, setIsCollapsed] = useState(false);
-  // The counts are kept here, so that hints stay open while the user visits another tab or step. The saved count
-  // is read only once, because a hint that another browser tab reveals must not take the focus in this one.
+  // The counts are kept here, so that hints stay open while the user visits another tab or step. The saved
+  // count is read only once, because a hint that another browser tab reveals must not take the focus in this
+  // one.
   const [hintCounts, setHintCounts] = useState<Readonly<Record<string, number>>>(loadHintCounts);
   const hintCount = hintCounts[step.id] ?? 0;
   const revealHint = (): void => {

@@ -7,7 +7,9 @@ interface Props {
   readonly onUpload: (upload: Promise<UploadedFiles>) => void;
 }
 
-/** Opens a run that was made elsewhere. A file dialog offers either folders or files, so a menu asks which. */
+/**
+ * Opens a run that was made elsewhere. A file dialog offers either folders or files, so a menu asks which.
+ */
 export function OpenRun({ onUpload }: Props): JSX.Element {
   const menu = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);

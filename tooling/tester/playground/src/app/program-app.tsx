@@ -1,4 +1,7 @@
-/** The page of `glomers play --bin` or `--module`. It has the same lessons and runs, but the node is a program on disk. */
+/**
+ * The page of `glomers play --bin` or `--module`. It has the same lessons and runs, but the node is a program
+ * on disk.
+ */
 
 import { listUnmeasuredLimits } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
@@ -44,7 +47,8 @@ export function ProgramApp({ program, createWorker }: Props): JSX.Element {
   const [liveRun] = useState(() => new LiveRun(programRunner, () => setRenderCount((count) => count + 1)));
   useLayoutEffect(() => liveRun.follow(workspace), [workspace]);
 
-  // Do not save the official test's settings, or changes to them, because it is too long to repeat on every reload.
+  // Do not save the official test's settings, or changes to them, because it is too long to repeat on every
+  // reload.
   const officialOptions = getOfficialOptions(step);
   const [isOfficialTest, setOfficialTest] = useState(false);
   useEffect(() => {

@@ -1,4 +1,6 @@
-/** A handle that resizes two panes, by pointer or keyboard. It follows the WAI-ARIA window splitter pattern. */
+/**
+ * A handle that resizes two panes, by pointer or keyboard. It follows the WAI-ARIA window splitter pattern.
+ */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 

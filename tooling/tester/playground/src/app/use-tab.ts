@@ -1,4 +1,7 @@
-/** Connects the tab's state to Preact and to the URL. The URL names the workspace, so that back and forward work. */
+/**
+ * Connects the tab's state to Preact and to the URL. The URL names the workspace, so that back and forward
+ * work.
+ */
 import { useLayoutEffect, useState } from "preact/hooks";
 import { documentParsed } from "../embedded.ts";
 import { WorkerRunner } from "../runner/worker-runner.ts";

@@ -12,7 +12,8 @@
  *     typeof Buffer    becomes  typeof $optional(Buffer)
  *     node.rpc(a);     becomes  node.rpc(a).catch(() => $unawaited(16));   but only inside `try`
  *
- * `$at` wraps a call's last argument, so it runs after any nested call and immediately before the call itself.
+ * `$at` wraps a call's last argument, so it runs after any nested call and immediately before the call
+ * itself.
  */
 
 import type { SyntaxNode, Tree } from "@lezer/common";

@@ -1,6 +1,6 @@
 /**
- * Finds a string without its closing quote. Sucrase lets a string continue past the end of its line, so it would
- * report an error on a later line, or none.
+ * Finds a string without its closing quote. Sucrase lets a string continue past the end of its line, so it
+ * would report an error on a later line, or none.
  */
 import type { SyntaxNode, Tree } from "@lezer/common";
 

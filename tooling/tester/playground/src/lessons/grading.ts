@@ -119,7 +119,9 @@ function toEvidence(planned: PlannedRun, response: RunResponse): Evidence {
   };
 }
 
-/** Whether the displayed run leaves a chance that the code passes. Grading is costly, so it starts only then. */
+/**
+ * Whether the displayed run leaves a chance that the code passes. Grading is costly, so it starts only then.
+ */
 export function mayPass({ step: stepId, code }: Workspace, response: RunResponse): boolean {
   if (describeFailure(response) === null) return true;
   const step = getStep(stepId);
@@ -127,8 +129,8 @@ export function mayPass({ step: stepId, code }: Workspace, response: RunResponse
 }
 
 /**
- * Whether a valid run misses limits of the official test, and nothing else. A short run only estimates those figures.
- * For example, it has fewer operations to share the cost of periodic gossip.
+ * Whether a valid run misses limits of the official test, and nothing else. A short run only estimates those
+ * figures. For example, it has fewer operations to share the cost of periodic gossip.
  */
 function missesOnlyOfficialLimits(step: Step, response: RunResponse): boolean {
   if (response.kind === "stopped" || response.data.summary.outcome !== "valid") return false;
@@ -216,7 +218,10 @@ function explainFirstGoal(limits: readonly LimitResult[]): Headline | null {
   return null;
 }
 
-/** Explains the first limit or rule that a valid run violates. Returns null if there is none, or the run is not valid. */
+/**
+ * Explains the first limit or rule that a valid run violates. Returns null if there is none, or the run is
+ * not valid.
+ */
 export function explainViolatedLimit(response: RunResponse): (Headline & { readonly label: string }) | null {
   if (response.kind === "stopped" || response.data.valid !== true) return null;
   for (const { metric, violation, cause, isGoal } of response.limits) {

@@ -1,6 +1,6 @@
 /**
- * Recognizes the starter code and the solutions of earlier releases. Links and saved work still hold them, and the
- * page must not mistake them for a user's own code.
+ * Recognizes the starter code and the solutions of earlier releases. Links and saved work still hold them,
+ * and the page must not mistake them for a user's own code.
  */
 type Role = "starter" | "solution";
 

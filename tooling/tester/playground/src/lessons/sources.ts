@@ -1,4 +1,6 @@
-/** The source code and the example messages of each step. The build inlines them (see `scripts/sources.ts`). */
+/**
+ * The source code and the example messages of each step. The build inlines them (see `scripts/sources.ts`).
+ */
 import { isReleasedCode } from "./released-code.ts";
 import { getWorkload, listChallengeSteps, type Step } from "./steps.ts";
 

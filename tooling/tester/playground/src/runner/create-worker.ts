@@ -2,8 +2,8 @@
  * Starts the worker of `worker/main.ts`.
  *
  * It starts from a `data:` URL, because the opaque origin of such a URL is its sandbox. The URL holds only a
- * loader, which receives the script as its first message. A URL with the whole script would be costly: Chromium
- * takes over half a second to load it, and WebKit copies it into every frame of every error's stack.
+ * loader, which receives the script as its first message. A URL with the whole script would be costly:
+ * Chromium takes over half a second to load it, and WebKit copies it into every frame of every error's stack.
  */
 import { readEmbedded } from "../embedded.ts";
 import { isJavaScriptCore, shiftLibraryLines } from "../worker/stack.ts";

@@ -1,8 +1,8 @@
 /**
  * Runs the grading in the background, in a worker of its own, once the short run shows no mistake.
  *
- * Only a change to a step's code cancels its grading, so a user who moves on still gets the check mark. Steps are
- * graded one at a time, because an official test needs a lot of memory.
+ * Only a change to a step's code cancels its grading, so a user who moves on still gets the check mark. Steps
+ * are graded one at a time, because an official test needs a lot of memory.
  */
 
 import type { Condition } from "@gossip-glomers/challenges";
@@ -81,7 +81,10 @@ export class Grader {
     return isSavedAsPassed ? { ...createGrading(submission), passedRuns: 1, totalRuns: 1 } : null;
   }
 
-  /** Lets `follow` grade the submission again if it failed. A run may have timed out only because the machine was busy. */
+  /**
+   * Lets `follow` grade the submission again if it failed. A run may have timed out only because the machine
+   * was busy.
+   */
   forgetFailure(submission: Submission): void {
     if (this.findGrading(submission)?.failure != null) this.#jobsByStep.delete(submission.step);
   }

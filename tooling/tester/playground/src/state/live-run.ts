@@ -1,8 +1,9 @@
 /**
- * Runs the node whenever the workspace changes: at once for a setting, and after a pause in typing for the code.
+ * Runs the node whenever the workspace changes: at once for a setting, and after a pause in typing for the
+ * code.
  *
- * A result is stored with the workspace that produced it, and can only be read by naming an equal workspace. So a
- * response that arrives late never appears beside other code or other settings.
+ * A result is stored with the workspace that produced it, and can only be read by naming an equal workspace.
+ * So a response that arrives late never appears beside other code or other settings.
  */
 import { createStoppedRun } from "@gossip-glomers/report/play";
 import type { Runner } from "../runner/runner.ts";

@@ -1,6 +1,6 @@
 /**
- * The state of one browser tab, without the DOM: the session, the short run of its workspace, and the grading of
- * its code. The components render `screen`, and `model.test.ts` checks it after random actions.
+ * The state of one browser tab, without the DOM: the session, the short run of its workspace, and the grading
+ * of its code. The components render `screen`, and `model.test.ts` checks it after random actions.
  */
 import { mayPass } from "../lessons/grading.ts";
 import type { Runner } from "../runner/runner.ts";

@@ -1,9 +1,9 @@
 /**
  * Attributes messages to the source lines that sent them.
  *
- * The instrumented code reports each line before it makes a call or returns. A message belongs to the last line
- * that its sender reported, if that was at the same virtual time. A message that a library sends later belongs
- * to no line. A service's reply belongs to the line that sent the request.
+ * The instrumented code reports each line before it makes a call or returns. A message belongs to the last
+ * line that its sender reported, if that was at the same virtual time. A message that a library sends later
+ * belongs to no line. A service's reply belongs to the line that sent the request.
  */
 
 import type { Node } from "@gossip-glomers/protocol";

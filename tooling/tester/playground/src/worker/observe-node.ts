@@ -2,8 +2,8 @@
  * Wraps the callbacks that the user's code registers on its node, to observe their errors and likely
  * mistakes.
  *
- * The wrappers must not change the run: its trace has to equal that of `glomers test --module`. So they return
- * a callback's own promise, since a derived promise would settle a microtask later.
+ * The wrappers must not change the run: its trace has to equal that of `glomers test --module`. So they
+ * return a callback's own promise, since a derived promise would settle a microtask later.
  */
 import { formatViolation, readOptionWarning } from "@gossip-glomers/diagnostics";
 import type { simulatedGlobals } from "@gossip-glomers/engine";
@@ -39,7 +39,9 @@ export interface CodeObserver {
   onHandlerCall(line: number): void;
   /** The callback of a global timer is about to run. */
   onTimerCall(): void;
-  /** The code did something that is legal but rarely intended. The line defaults to the one that is running. */
+  /**
+   * The code did something that is legal but rarely intended. The line defaults to the one that is running.
+   */
   onLikelyMistake(text: string, line?: number): void;
 }
 

@@ -211,7 +211,10 @@ export class RunGuard {
     if (note !== null) this.#stop(createCodeErrorRun(note));
   }
 
-  /** @param failedCheck - null if the reason for the stop breaks no condition by itself, such as a caught error */
+  /**
+   * @param failedCheck - null if the reason for the stop breaks no condition by itself, such as a caught
+   * error
+   */
   #stop(stopped: StoppedRun, failedCheck: Check | null = null): never {
     this.#stopError = new Error(stopped.headline);
     this.#onStop({ ...stopped, failedCheck });

@@ -1,4 +1,7 @@
-/** Finds the line that sends each message of a replay. As in the CLI, a reply maps to its handler's first line. */
+/**
+ * Finds the line that sends each message of a replay. As in the CLI, a reply maps to its handler's first
+ * line.
+ */
 
 import type { Contract, Definition, Handler, Handlers, Message, Node } from "@gossip-glomers/protocol";
 import { type ExactJson, isExactRecord, type SourceLocation } from "@gossip-glomers/trace";

@@ -134,7 +134,9 @@ function parseOptions(argv: readonly string[]): TestOptions {
   return options;
 }
 
-/** Returns a listener that passes each trace event to the line tracker and the guard, and reports progress. */
+/**
+ * Returns a listener that passes each trace event to the line tracker and the guard, and reports progress.
+ */
 function createEventListener(
   lines: LineTracker,
   guard: RunGuard,

@@ -1,9 +1,9 @@
 /**
  * Finds the user's lines in an error.
  *
- * V8 and SpiderMonkey name evaluated code after its `sourceURL` comment, so its frames can be picked out of the
- * stack. JavaScriptCore (Safari) ignores that comment, and its frames of evaluated code have no position. There,
- * only the error's `line` property is of use.
+ * V8 and SpiderMonkey name evaluated code after its `sourceURL` comment, so its frames can be picked out of
+ * the stack. JavaScriptCore (Safari) ignores that comment, and its frames of evaluated code have no position.
+ * There, only the error's `line` property is of use.
  */
 
 /** The file name under which the user's code is evaluated. A downloaded project uses the same name. */

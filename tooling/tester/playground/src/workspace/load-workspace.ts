@@ -14,7 +14,9 @@ export interface LoadedWorkspace {
   readonly hash: string;
 }
 
-/** Returns the workspace that a URL fragment names. Without one, that is the last step opened, or the first. */
+/**
+ * Returns the workspace that a URL fragment names. Without one, that is the last step opened, or the first.
+ */
 export async function loadWorkspace(hash: string, saved: SavedWork = savedWork): Promise<LoadedWorkspace> {
   const shared = await decodeLink(hash);
   if (shared !== null && findStep(shared.step) !== null) {

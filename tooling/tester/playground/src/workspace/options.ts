@@ -1,8 +1,8 @@
 /**
  * Reads and edits the options of a run.
  *
- * The options are one string, as typed after `glomers test`. Every control edits that string, so it is the only
- * source for the command that repeats the run.
+ * The options are one string, as typed after `glomers test`. Every control edits that string, so it is the
+ * only source for the command that repeats the run.
  */
 import { shellQuote, splitShellWords } from "@gossip-glomers/engine";
 import { formatPartition, type Partition, parsePartition } from "./partition.ts";

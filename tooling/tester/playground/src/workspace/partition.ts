@@ -1,4 +1,6 @@
-/** Converts between the option `--at '2-6s cut n0 n3'` and the set of cut links that the page draws and edits. */
+/**
+ * Converts between the option `--at '2-6s cut n0 n3'` and the set of cut links that the page draws and edits.
+ */
 
 export interface Interval {
   /** Seconds since the start of the run. */

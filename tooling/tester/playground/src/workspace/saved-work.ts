@@ -8,11 +8,11 @@
  *     glomers passed STEP           the last code that passed grading
  *     glomers version STEP ID       one version of the user's code, or code that passed if ID starts with `passed-`
  *
- * Only the tab that created a version changes its code, and nothing deletes it. So tabs need no locks, and the
- * other keys can be overwritten without losing code.
+ * Only the tab that created a version changes its code, and nothing deletes it. So tabs need no locks, and
+ * the other keys can be overwritten without losing code.
  *
- * Releases up to 0.5.0 wrote `glomers code STEP`, `glomers earlier STEP` and `glomers solved STEP`. We read these
- * as versions and never write them. Copying them to new keys could fail halfway if the storage is full.
+ * Releases up to 0.5.0 wrote `glomers code STEP`, `glomers earlier STEP` and `glomers solved STEP`. We read
+ * these as versions and never write them. Copying them to new keys could fail halfway if the storage is full.
  */
 import { hashText } from "../lessons/released-code.ts";
 import { isSolution, isStarterCode } from "../lessons/sources.ts";
@@ -133,7 +133,10 @@ export class SavedWork {
     this.#storage.set(`${VERSION_PREFIX}${step.id} ${id}`, JSON.stringify(version));
   }
 
-  /** Lists the distinct versions, newest first. Omits the starter code and the solution, which have their own buttons. */
+  /**
+   * Lists the distinct versions, newest first. Omits the starter code and the solution, which have their own
+   * buttons.
+   */
   listVersions(step: Step): readonly Version[] {
     const versions = this.#readVersions(step);
     for (const slot of CODE_SLOTS) {

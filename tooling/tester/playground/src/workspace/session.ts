@@ -215,8 +215,8 @@ export class Session {
   }
 
   /**
-   * Saves the version that is about to leave the editor. If this tab did not create it, saves a copy, because the
-   * tab that did may overwrite it with further edits.
+   * Saves the version that is about to leave the editor. If this tab did not create it, saves a copy, because
+   * the tab that did may overwrite it with further edits.
    */
   #keepVersion(): void {
     const version = this.#version;

@@ -1,4 +1,6 @@
-/** The numbers that the user can change under "Settings", their ranges, and their effect on the other options. */
+/**
+ * The numbers that the user can change under "Settings", their ranges, and their effect on the other options.
+ */
 import { shellQuote, splitShellWords } from "@gossip-glomers/engine";
 import { getDurationSeconds, getNumberOption, getOption, listNodes, withOption } from "./options.ts";
 import type { RunSettings } from "./workspace.ts";
@@ -57,7 +59,10 @@ export function withSetting({ options, seed }: RunSettings, { flag }: Setting, v
   return { options: fitRecovery(fitScript(changed, options), options), seed };
 }
 
-/** Gives the nodes more time before the final reads if messages take longer to cross the cluster, and vice versa. */
+/**
+ * Gives the nodes more time before the final reads if messages take longer to cross the cluster, and vice
+ * versa.
+ */
 function fitRecovery(options: string, previous: string): string {
   const addedSeconds = estimateCrossingSeconds(options) - estimateCrossingSeconds(previous);
   const recoverySeconds = getNumberOption(options, "--recovery", 0);

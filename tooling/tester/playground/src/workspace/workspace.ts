@@ -9,7 +9,10 @@ export interface Workspace {
   /** Arguments of `glomers test`. */
   readonly options: string;
   readonly seed: number;
-  /** The user's solution of the step that this step is compared with. Without one, our solution is the baseline. */
+  /**
+   * The user's solution of the step that this step is compared with. Without one, our solution is the
+   * baseline.
+   */
   readonly baseline?: string | undefined;
 }
 

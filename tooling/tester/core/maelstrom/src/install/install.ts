@@ -3,9 +3,9 @@
  * one that runs.
  *
  * The archive is downloaded to a staging folder, and is not opened until its checksum matches. It is unpacked
- * there, verified, and moved to `<cache>/<version>` with an atomic rename, so an installation is never partial.
- * Only the holder of the lock touches names that start with a dot, and it removes any that a killed process
- * left behind.
+ * there, verified, and moved to `<cache>/<version>` with an atomic rename, so an installation is never
+ * partial. Only the holder of the lock touches names that start with a dot, and it removes any that a killed
+ * process left behind.
  */
 import { createReadStream, existsSync } from "node:fs";
 import { copyFile, mkdtemp, readdir, rename, rm, stat } from "node:fs/promises";

@@ -54,7 +54,9 @@ export function openRoute(target: URL, env: NodeJS.ProcessEnv): Route {
   };
 }
 
-/** Returns the proxy for a URL's scheme. Like curl, and unlike Node, it accepts `ALL_PROXY` and a bare host. */
+/**
+ * Returns the proxy for a URL's scheme. Like curl, and unlike Node, it accepts `ALL_PROXY` and a bare host.
+ */
 function findProxy({ protocol, host }: URL, env: NodeJS.ProcessEnv): URL | null {
   const names = [`${protocol.replace(":", "")}_proxy`, "all_proxy"];
   const name = names.flatMap((lower) => [lower, lower.toUpperCase()]).find((each) => env[each]);

@@ -58,7 +58,8 @@ function restoreLine(printed: string): RejectedOutput {
  * Classifies a message whose source or destination does not exist. A reply to an unknown client means that
  * the client has timed out and left.
  *
- * @param printed - `#maelstrom.net.message.Message{:id 71, :src "n1", …}`, with an id that Maelstrom has added
+ * @param printed - `#maelstrom.net.message.Message{:id 71, :src "n1", …}`, with an id that Maelstrom has
+ * added
  */
 function parseAddressFault(field: "dest" | "src", printed: string): NodeFault {
   const record = readPrintedRecord(printed) ?? readWithoutBody(printed);

@@ -1,4 +1,6 @@
-/** Polls the server to keep the table of runs up to date, and asks it to check the runs that are on screen. */
+/**
+ * Polls the server to keep the table of runs up to date, and asks it to check the runs that are on screen.
+ */
 const POLL_INTERVAL_MS = 1000;
 
 let shownRows = "";

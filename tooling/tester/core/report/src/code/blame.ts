@@ -106,8 +106,8 @@ export function correctStallBlame(steps: readonly StoryStep[], code: RunCode | n
 }
 
 /**
- * Whether a reply had a wrong value, or an error that misstates a key's value. False for other errors, and for
- * late, malformed or unmatched replies.
+ * Whether a reply had a wrong value, or an error that misstates a key's value. False for other errors, and
+ * for late, malformed or unmatched replies.
  */
 export function isAboutValue(failure: Failure, run: Run): boolean {
   const wrong = findWrongStep(failure);

@@ -2,7 +2,7 @@
  * Corrects a finding's story with the recording, which holds the lines that the nodes executed:
  *
  * - It fixes the source lines of replies. When a JavaScript handler returns a reply, the handler has left the
- *   stack before the reply is sent, so the trace lacks the true line.
+ *   stack before the reply is sent. The trace then has no line for it, or only a guess.
  * - It identifies the message that erased a value, or that made a node stop resending it.
  * - It moves the blame for a stall to the right step.
  */

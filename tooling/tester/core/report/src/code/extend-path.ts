@@ -108,8 +108,8 @@ function listForwarders(writer: Execution, search: Search): Execution[] {
 }
 
 /**
- * Picks one run of each timer or handler among `candidates`. Prefers a run after `writer` that sent data, above
- * all to the replying node. If a timer never ran after `writer`, picks its last run.
+ * Picks one run of each timer or handler among `candidates`. Prefers a run after `writer` that sent data,
+ * above all to the replying node. If a timer never ran after `writer`, picks its last run.
  */
 function pickNextRuns(
   candidates: readonly Execution[],

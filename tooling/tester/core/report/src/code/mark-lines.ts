@@ -12,12 +12,15 @@ import { type Failure, findWrongStep, isSameVisit } from "./failure.ts";
 import { endsWithoutReply, erasesValue, findSettlingFact, isNamed, isStalled, printsText } from "./lines.ts";
 import { isThrowStatement } from "./marks.ts";
 
-/** If a handler logged an exception, and then replied with an error or not at all, returns the line that threw it. */
+/**
+ * If a handler logged an exception, and then replied with an error or not at all, returns the line that threw
+ * it.
+ */
 export function findThrowing(failure: Failure, { executions }: RunCode, run: Run): ExecutedLine[] {
   const wrong = findWrongStep(failure);
   if (wrong?.node === undefined) return [];
   const logged = listThrowingLines(run, wrong.node).map((frame) => `/${formatSource(frame)}`);
-  // A stack trace may have absolute paths.
+  // Compare only the ends of the paths, because a stack trace may contain absolute paths.
   const isLogged = (line: ExecutedLine): boolean =>
     logged.some((place) => place.endsWith(`/${formatSource(line)}`));
   const reply = run.messages.get(wrong.message ?? -1);

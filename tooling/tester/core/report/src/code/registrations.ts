@@ -2,7 +2,9 @@
 import type { SourceFile, SourceLocation } from "@gossip-glomers/trace";
 import { detectLanguage, tokenize } from "./tokens.ts";
 
-/** Matches the name before the type in `n.Handle("echo", …)`, `@node.on("echo")` and `handlers["echo"] = …`. */
+/**
+ * Matches the name before the type in `n.Handle("echo", …)`, `@node.on("echo")` and `handlers["echo"] = …`.
+ */
 const REGISTRY = /^on$|handle|register/i;
 
 export function findRegistrations(type: string, sources: readonly SourceFile[]): SourceLocation[] {

@@ -93,8 +93,8 @@ export class Selection {
   }
 
   /**
-   * Adds the write that the wrong read saw. If another listed read has a different value than the listed write
-   * above it, also adds the write that this read saw.
+   * Adds the write that the wrong read saw. If another listed read has a different value than the listed
+   * write above it, also adds the write that this read saw.
    */
   addLastWrites(links: Links): void {
     for (const write of this.#sites.flatMap((read) => links.listLastWrites(read))) this.#addVisit(write);

@@ -1,6 +1,6 @@
 /**
- * Splits source code into tokens, just precisely enough to match brackets. The page's parsers would do better, but
- * they are large, and every command would have to load them.
+ * Splits source code into tokens, just precisely enough to match brackets. The page's parsers would do
+ * better, but they are large, and every command would have to load them.
  */
 export type Language = "go" | "javascript" | "python" | "rust";
 

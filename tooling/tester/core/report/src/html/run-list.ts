@@ -40,7 +40,10 @@ export function renderRunRows(runs: readonly ListedRun[]): string {
   return runs.map(renderRow).join("\n");
 }
 
-/** Adds a link to the list to a run's page. Its style is inline, because an earlier release may have stored the page. */
+/**
+ * Adds a link to the list to a run's page. Its style is inline, because an earlier release may have stored
+ * the page.
+ */
 export function addLinkToRunList(page: string): string {
   const style = "max-width: 1240px; margin: 0 auto -14px; padding: 16px 20px 0";
   const link = '<a href="/" style="position: relative; color: inherit">← All runs</a>';

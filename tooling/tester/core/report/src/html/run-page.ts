@@ -41,7 +41,9 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
   });
 }
 
-/** A replacer that shortens long strings, because findings repeat a value many times. Source files stay whole. */
+/**
+ * A replacer that shortens long strings, because findings repeat a value many times. Source files stay whole.
+ */
 function shortenField(this: object, key: string, value: unknown): unknown {
   if (typeof value !== "string" || "file" in this) return value;
   if (key !== "trace") return shortenValue(value);

@@ -1,8 +1,9 @@
 /**
  * The report page. The verdict and its explanation come first, and the whole run follows below.
  *
- * The reader's selection, the selected steps and the active run are the only state. Everything else, such as the followed
- * value and the visible part of the timeline, is derived from them. The first screen shows one of these:
+ * The reader's selection, the selected steps and the active run are the only state. Everything else, such as
+ * the followed value and the visible part of the timeline, is derived from them. The first screen shows one
+ * of these:
  *
  *     verdict     selected finding   headline                  below it
  *     valid       none               success or missed limit   how one value spread, and the warnings
@@ -13,7 +14,7 @@
  * the headline only states the verdict. A selected value that has no case gets a headline of its own.
  */
 
-import { type Finding, type StoryStep, tracePropagation } from "@gossip-glomers/diagnostics";
+import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
 import type { ComponentChildren, JSX, RefObject } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { listStepMessages } from "../code/failure.ts";
@@ -31,7 +32,7 @@ import { type Selection, type SelectionHandler, toCase, toMissingValue } from ".
 import { createSourceCorrector, Sources } from "./sources.ts";
 import type { Span } from "./timeline/span.ts";
 import { ValueGrid } from "./value-grid.tsx";
-import { deriveView, useAnalysis } from "./view-model.ts";
+import { deriveView, useAnalysis, usePropagation } from "./view-model.ts";
 
 interface Props {
   readonly data: PageData;
@@ -57,17 +58,13 @@ export function Page(props: Props): JSX.Element {
   const { showsSuccess, showsPropagation, shownCase, unexplained, tracedValue, gridValue, timelineQuery } =
     deriveView(data, run, analysis, selection);
   const correctSource = useMemo(() => createSourceCorrector(run, data.code), [run, data.code]);
-  const propagation = useMemo(() => {
-    if (!showsPropagation || run === null || routes === null || tracedValue === null) return null;
-    return data.nodes.length > 1 ? tracePropagation(run, routes, Number(tracedValue)) : null;
-  }, [showsPropagation, run, routes, tracedValue, data.nodes]);
+  const propagation = usePropagation(run, routes, showsPropagation ? tracedValue : null, data.nodes);
 
   const [selectedStep, setSelectedStep] = useState<StoryStep | null>(null);
   const [stepMessage = null] =
     selectedStep === null || shownCase === null ? [] : listStepMessages(selectedStep, run);
 
-  // If the page also shows a shrunk run, the keyboard and the message table follow the run that was used
-  // last.
+  // If a shrunk run is shown too, the keys and the message table follow the run that was used last.
   const [activeRun, setActiveRun] = useState<RunName>("shrunk");
   const [shrunkStep, setShrunkStep] = useState<StoryStep | null>(null);
   useEffect(() => {

@@ -1,4 +1,6 @@
-/** The part of the page below the first screen: the timeline, messages, logs, metrics, commands and findings. */
+/**
+ * The part of the page below the first screen: the timeline, messages, logs, metrics, commands and findings.
+ */
 import type { Propagation, ValueRoutes } from "@gossip-glomers/diagnostics";
 import { type Nanoseconds, NS_PER_MS, type Run } from "@gossip-glomers/trace";
 import type { JSX } from "preact";

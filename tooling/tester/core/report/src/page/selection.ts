@@ -46,8 +46,8 @@ const URL_UPDATE_DELAY_MS = 300;
 
 export function useUrlSelection(): readonly [Selection, SelectionHandler] {
   const [selection, setSelection] = useState(() => parseSelection(location.hash));
-  // A navigation must cancel the pending URL update, which would overwrite it. So use `popstate` and layout effects:
-  // `hashchange` and plain effects run in later tasks, when the timer may already have fired.
+  // A navigation must cancel the pending URL update, which would overwrite it. So use `popstate` and layout
+  // effects: `hashchange` and plain effects run in later tasks, when the timer may already have fired.
   useLayoutEffect(() => {
     const onPopState = (): void => setSelection(parseSelection(location.hash));
     addEventListener("popstate", onPopState);

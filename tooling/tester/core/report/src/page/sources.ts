@@ -19,7 +19,9 @@ const keepSource: SourceCorrector = (_, cited) => cited;
 /** Each run on the page provides its own corrector, because a shrunk run reuses message ids. */
 export const Sources: Context<SourceCorrector> = createContext(keepSource);
 
-/** For a reply whose own line is uncertain, finds the line that returned a recorded reply of the same type. */
+/**
+ * For a reply whose own line is uncertain, finds the line that returned a recorded reply of the same type.
+ */
 export function findSimilarReplyLine(run: Run, code: RunCode, id: number): SourceLocation | undefined {
   const reply = run.messages.get(id);
   if (reply === undefined) return undefined;

@@ -1,8 +1,10 @@
 /** Derives what the report page shows from the run's data and the user's selection. */
 
 import {
+  type Propagation,
   pickSampleValues,
   type SampleValue,
+  tracePropagation,
   traceValueRoutes,
   type ValueRoutes,
 } from "@gossip-glomers/diagnostics";
@@ -51,6 +53,19 @@ export function useAnalysis(data: PageData, trace: LoadedTrace | null): Analysis
     };
   }, [run, workload, nodes, hasMissingValues]);
   return { cases, ...values };
+}
+
+/** Traces how `value` spread through the cluster. Returns null without a value, or for a single node. */
+export function usePropagation(
+  run: Run | null,
+  routes: ValueRoutes | null,
+  value: string | null,
+  nodes: readonly string[],
+): Propagation | null {
+  return useMemo(() => {
+    if (run === null || routes === null || value === null) return null;
+    return nodes.length > 1 ? tracePropagation(run, routes, Number(value)) : null;
+  }, [run, routes, value, nodes]);
 }
 
 /** The parts of the page that depend on the selection. */

@@ -1,4 +1,6 @@
-/** Turns a plain message into a finding for programs. The playground imports this, so it must not need Node. */
+/**
+ * Turns a plain message into a finding for programs. The playground imports this, so it must not need Node.
+ */
 import { truncate } from "../format.ts";
 import type { ResultFinding } from "./result.ts";
 

@@ -38,7 +38,9 @@ export interface ResultProgram {
   readonly origin: "named" | "configured" | "remembered" | "guessed" | "solutions";
 }
 
-/** A run, a challenge, or one cause of a sweep's failures. It is plain data, so a child process can send it. */
+/**
+ * A run, a challenge, or one cause of a sweep's failures. It is plain data, so a child process can send it.
+ */
 export interface TestResult {
   readonly name: string;
   readonly verdict: ResultVerdict;

@@ -59,7 +59,9 @@ function describeGuarantee(pass: Pass, { ok, total }: OperationCounts): string {
   }
 }
 
-/** Counts the values that were in every node's last final read. A valid run may lack those that were refused. */
+/**
+ * Counts the values that were in every node's last final read. A valid run may lack those that were refused.
+ */
 function describeFinalReads({ header, run }: Pass): string {
   const sent = new Set<string>();
   const readsByNode = new Map<unknown, ReadonlySet<string>>();

@@ -31,7 +31,9 @@ export interface RunFigures {
   readonly values: ValueCounts | null;
   /** The run's metrics, which `--json` prints as `measures`. */
   readonly measures: ReadonlyMap<MetricName, number>;
-  /** `measures`, without the latencies if a value was lost, because they cover only the values that arrived. */
+  /**
+   * `measures`, without the latencies if a value was lost, because they cover only the values that arrived.
+   */
   readonly shownMeasures: ReadonlyMap<MetricName, number>;
   readonly parts: readonly GradedPart[];
 }

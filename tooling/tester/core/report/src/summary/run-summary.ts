@@ -1,7 +1,7 @@
 /**
- * Decides what every screen says first about a run: its outcome, and the reason for it. The terminal, a store's
- * table, JSON, JUnit, the list of runs, the HTML report and the playground only render this. The run's
- * figures are in run-figures.ts.
+ * Decides what every screen says first about a run: its outcome, and the reason for it. The terminal, a
+ * store's table, JSON, JUnit, the list of runs, the HTML report and the playground only render this. The
+ * run's figures are in run-figures.ts.
  */
 
 import type { Validity } from "@gossip-glomers/checkers";
@@ -130,7 +130,9 @@ function leadsWithOwnError(judged: JudgedRun): boolean {
   return reason?.severity === "error" && reason === judged.findings[0];
 }
 
-/** Like `listFindings`, but for a report of one screen, which has no room to explain Maelstrom's behaviour. */
+/**
+ * Like `listFindings`, but for a report of one screen, which has no room to explain Maelstrom's behaviour.
+ */
 export function listBriefFindings(
   judged: RunResult & JudgedRun,
   shrunk: JudgedRun | null,
@@ -146,8 +148,8 @@ export function listBriefFindings(
 }
 
 /**
- * Returns the text for a row of a table. Where there is no verdict, the headline may only say so, and its cause
- * follows.
+ * Returns the text for a row of a table. Where there is no verdict, the headline may only say so, and its
+ * cause follows.
  */
 export function describeInOneLine({ outcome, headline, because, maelstrom, busy }: RunSummary): string {
   const sentences = [headline, outcome === "unknown" ? because : "", maelstrom?.note ?? "", busy ?? ""];
@@ -177,8 +179,8 @@ export function findReason(judged: JudgedRun): Finding | undefined {
   const { findings } = judged;
   const [first] = findings;
   if (interrupted !== null) {
-    // Findings may be artifacts of the interruption, unless a part failed for them, a flood ended the run, or a
-    // node had exited.
+    // Findings may be artifacts of the interruption, unless a part failed for them, a flood ended the run, or
+    // a node had exited.
     const isProven = part?.outcome === "failed" || hasLeadingFlood(findings) || first?.kind === "exited";
     if (first !== undefined && isProven) return first;
     const headline = phrase("run-interrupted", { text: interrupted });

@@ -1,4 +1,6 @@
-/** A run's page stores its summary near the start, so that a list of runs need not read or check whole runs. */
+/**
+ * A run's page stores its summary near the start, so that a list of runs need not read or check whole runs.
+ */
 import type { RunSummary } from "./run-summary.ts";
 
 /** The number of bytes to read from the start of a page to get its summary. */

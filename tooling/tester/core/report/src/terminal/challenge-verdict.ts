@@ -93,7 +93,9 @@ function describeLimits(part: Part, grade: Grade, metrics: ReportedMetrics): rea
   return comparisons.length === 0 ? [] : [`${comparisons.join(", ")}.`];
 }
 
-/** Returns a sentence for each limit that a measure has missed: `57 messages per operation; the limit is 30.` */
+/**
+ * Returns a sentence for each limit that a measure has missed: `57 messages per operation; the limit is 30.`
+ */
 export function describeMissedLimits({ missed }: Pick<Grade, "missed">, metrics: Metrics): readonly string[] {
   return missed.flatMap((limit) => {
     const value = metrics.get(limit.measure) ?? null;

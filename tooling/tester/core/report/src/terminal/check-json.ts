@@ -58,7 +58,9 @@ function shortenFields(record: ExactRecord): ExactRecord {
   return Object.fromEntries(Object.entries(record).map(([name, field]) => [name, shorten(field)]));
 }
 
-/** Returns the entry of `--json` for a run that could not be checked. It has the fields of any other entry. */
+/**
+ * Returns the entry of `--json` for a run that could not be checked. It has the fields of any other entry.
+ */
 export function checkErrorToJson(error: string): ExactRecord {
   return {
     valid: "unknown",

@@ -33,8 +33,8 @@ export function fitNotes({ messages, values }: Notes, width: number, kept = MAX_
 }
 
 /**
- * Counts the messages after the first `kept`. "2 more" reads as more of the last message shown, so messages in
- * the other direction are counted separately, as in "2 messages received".
+ * Counts the messages after the first `kept`. "2 more" reads as more of the last message shown, so messages
+ * in the other direction are counted separately, as in "2 messages received".
  */
 function countOmittedMessages(messages: readonly MessageNote[], kept: number): string[] {
   const lastShown = messages[kept - 1];

@@ -1,6 +1,6 @@
 /**
- * Renders the results of this project's solutions with one line for each part. The columns have fixed widths, so that
- * a line can be printed as soon as its part ends.
+ * Renders the results of this project's solutions with one line for each part. The columns have fixed widths,
+ * so that a line can be printed as soon as its part ends.
  */
 import { formatMetric, limitsLatency, type Metrics, PARTS, type Part } from "@gossip-glomers/challenges";
 import { wrapText } from "./text.ts";
@@ -12,7 +12,9 @@ const TIME_WIDTH = "100.0 s".length;
 const MESSAGES_HEADING = "Messages per operation";
 const LATENCY_HEADING = "Max latency";
 
-/** Latency is shown only for parts that limit it. Under partitions, it would mostly measure their duration. */
+/**
+ * Latency is shown only for parts that limit it. Under partitions, it would mostly measure their duration.
+ */
 export function renderOverviewHeading(parts: readonly Part[]): string {
   const figures = parts.some(limitsLatency) ? [MESSAGES_HEADING, LATENCY_HEADING] : [MESSAGES_HEADING];
   return renderOverviewLine(" ", { id: "Part", what: "Task" }, "Took", figures.join(GAP));

@@ -7,7 +7,10 @@ import { escapeControls } from "./escape.ts";
 
 const MIN_WRAP_COLUMNS = 20;
 
-/** Wraps a text at spaces, into at least one line. A word that is longer than a line is broken, between values if possible. */
+/**
+ * Wraps a text at spaces, into at least one line. A word that is longer than a line is broken, between values
+ * if possible.
+ */
 export function wrapText(text: string, columns: number): readonly string[] {
   // A time stays on one line with its unit.
   const bound = text.replace(/(?<=\d) (?=m?s\b)/g, "\u00a0");

@@ -56,7 +56,8 @@ function printRecord(record: DatumRecord): string {
 const MAX_SHORT_LIST_ITEMS = 8;
 
 function printItems(items: readonly Datum[]): string {
-  // A broadcast's history consists mostly of long lists of integers, which `join` prints several times as fast.
+  // A broadcast's history consists mostly of long lists of integers, which `join` prints several times as
+  // fast.
   if (items.length > MAX_SHORT_LIST_ITEMS && items.every(Number.isSafeInteger)) return items.join(" ");
   let text = "";
   let separator = "";

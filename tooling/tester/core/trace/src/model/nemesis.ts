@@ -1,6 +1,6 @@
 /**
- * The nemesis' operations in a history (MAELSTROM.md section 6). The simulator writes them, and only this file
- * reads them. Histories store their names and values, so those cannot change.
+ * The nemesis' operations in a history (MAELSTROM.md section 6). The simulator writes them, and only this
+ * file reads them. Histories store their names and values, so those cannot change.
  *
  * Each operation appears twice, both times as `info`. The invocation says what was requested, such as
  * `:minority`. The completion says what was done, such as `{"n1" :killed}`.
@@ -10,7 +10,9 @@ import type { Nanoseconds, Operation } from "../operation.ts";
 import { type ClockSkew, type Crash, readClockSkew, readCrash } from "./machine-faults.ts";
 import type { Run } from "./run.ts";
 
-/** Jepsen's term for a partition: it maps each receiver to the sources that it drops. It may be asymmetric. */
+/**
+ * Jepsen's term for a partition: it maps each receiver to the sources that it drops. It may be asymmetric.
+ */
 export type Grudge = ReadonlyMap<string, ReadonlySet<string>>;
 
 /**

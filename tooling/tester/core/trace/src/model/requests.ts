@@ -18,7 +18,9 @@ export interface ClientRequest {
   readonly until: Nanoseconds;
   /** False for a request that was still open when the run ended. */
   readonly hasTimedOut: boolean;
-  /** Whether the run was stopped while the client was still waiting. `until` is then the time of that stop. */
+  /**
+   * Whether the run was stopped while the client was still waiting. `until` is then the time of that stop.
+   */
   readonly isInterrupted?: boolean;
 }
 

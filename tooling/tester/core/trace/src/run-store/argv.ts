@@ -5,7 +5,10 @@ import { mapPieces, toReference } from "../secrets/references.ts";
 const QUOTED_PART = /\$'((?:\\.|[^'\\])*)'|'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/g;
 const WORD = new RegExp(String.raw`(?:${QUOTED_PART.source}|[^\s"'\\])+`, "g");
 
-/** Splits a command line, such as `--bin "a b" 'c d' e\ f`, into its words as a shell does. Nothing is expanded. */
+/**
+ * Splits a command line, such as `--bin "a b" 'c d' e\ f`, into its words as a shell does. Nothing is
+ * expanded.
+ */
 export function splitShellWords(line: string): readonly string[] {
   return Array.from(line.matchAll(WORD), ([word]) => word.replace(QUOTED_PART, unquote));
 }
@@ -60,8 +63,9 @@ export function flagValue(argv: readonly string[], names: readonly string[]): st
 const SAFE_WORD = /^[\w@%+:,./-][\w@%+=:,./-]*$/;
 
 /**
- * Quotes a word for a POSIX shell, and writes each reference to a variable as `"${NAME?}"`. If the variable is
- * not set, the shell then names it and stops, instead of passing an empty value. `splitQuotedCommand` is the inverse.
+ * Quotes a word for a POSIX shell, and writes each reference to a variable as `"${NAME?}"`. If the variable
+ * is not set, the shell then names it and stops, instead of passing an empty value. `splitQuotedCommand` is
+ * the inverse.
  */
 export function shellQuote(word: string): string {
   if (word === "") return "''";

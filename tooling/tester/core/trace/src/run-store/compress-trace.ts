@@ -61,8 +61,9 @@ function gzipFile(sourcePath: string, targetPath: string): void {
 }
 
 /**
- * Writes a gzip member (RFC 1952, section 2.3) piece by piece, because `gzipSync` would need the whole trace in
- * memory. With `Z_SYNC_FLUSH`, each piece ends on a byte boundary and leaves the deflate stream open for the next.
+ * Writes a gzip member (RFC 1952, section 2.3) piece by piece, because `gzipSync` would need the whole trace
+ * in memory. With `Z_SYNC_FLUSH`, each piece ends on a byte boundary and leaves the deflate stream open for
+ * the next.
  */
 function writeSingleMember(source: number, target: number): void {
   const options = { level: GZIP_LEVEL, finishFlush: zlib.constants.Z_SYNC_FLUSH };

@@ -51,8 +51,8 @@ export function isRunLinkOrMissing(path: string): boolean {
 
 /**
  * Points a symbolic link at `target`. The link is relative, so that the store can be moved, and is replaced
- * atomically, so that `store/latest` is never missing. Where links are not allowed, or a file of the user's is in
- * the way, the run is stored without the link.
+ * atomically, so that `store/latest` is never missing. Where links are not allowed, or a file of the user's
+ * is in the way, the run is stored without the link.
  */
 export function replaceLink(link: string, target: string): void {
   if (!isRunLinkOrMissing(link)) return;

@@ -32,8 +32,8 @@ const CREDENTIAL_FLAG_NAME = /(secret|token|password|credentials?|(api|access|pr
 const FLAG = /^--?([a-z][\w.-]*)(?:=|$)/i;
 
 /**
- * Matches a flag's value in a command line, and captures the flag's name. The value ends at its closing quote, or
- * without quotes at a space. The next flag is not a value.
+ * Matches a flag's value in a command line, and captures the flag's name. The value ends at its closing
+ * quote, or without quotes at a space. The next flag is not a value.
  */
 const FLAG_VALUE =
   /(?<=(?:^|[\s'"])--?([a-z][\w.-]*)(?:=|\s+(?!-))['"]?)(?:(?<=')[^']+|(?<=")[^"]+|[^\s'";&|]+)/gi;
@@ -194,7 +194,9 @@ function defineVariable(env: NodeJS.ProcessEnv, preferredName: string, value: st
   return toReference(name);
 }
 
-/** Rewrites each text that reaches a program. `name` is the variable that `--env` sets, and otherwise empty. */
+/**
+ * Rewrites each text that reaches a program. `name` is the variable that `--env` sets, and otherwise empty.
+ */
 function mapProgramSettings(
   args: readonly string[],
   rewrite: (text: string, name: string, isCommand: boolean) => string,

@@ -2,12 +2,14 @@
 import { MIN_SECRET_LENGTH, type Secret } from "./references.ts";
 
 /**
- * Every recorder ends a truncated string with an ellipsis, just inside or outside the closing quote. JavaScript's may
- * cut a surrogate pair in half.
+ * Every recorder ends a truncated string with an ellipsis, just inside or outside the closing quote.
+ * JavaScript's may cut a surrogate pair in half.
  */
 const TRUNCATION = /(\\ud...)?(…["`]|["']…)/y;
 
-/** Returns a function that masks whole secrets, and the start of a secret at the end of a truncated string. */
+/**
+ * Returns a function that masks whole secrets, and the start of a secret at the end of a truncated string.
+ */
 export function createMask(secrets: readonly Secret[]): (text: string) => string {
   const formsByInitial = new Map<string, Secret[]>();
   for (const { name, value } of secrets) {

@@ -1,6 +1,6 @@
 /**
- * Recognises tokens, such as API keys, by their form. A node may read a secret from any file, so we cannot know all
- * secrets by their values.
+ * Recognises tokens, such as API keys, by their form. A node may read a secret from any file, so we cannot
+ * know all secrets by their values.
  */
 import { MIN_DISTINCTIVE_LENGTH } from "./references.ts";
 
@@ -15,7 +15,10 @@ const WORD = /\\(?:u\w{4}|x\w{2}|\w)|([\w!#%&*+./?@^|~-]+)/g;
 /** The characters that follow the name of a type or a field in a printed value. */
 const AFTER_NAME = /[({:=]/;
 
-/** Matches the name of a node or a client, from which nodes build keys and paths, such as `data/n0/state.json`. */
+/**
+ * Matches the name of a node or a client, from which nodes build keys and paths, such as
+ * `data/n0/state.json`.
+ */
 const ADDRESS = /\b[nc]\d+\b/g;
 
 const LONG_LETTER_RUN = new RegExp(`[a-z]{${MIN_DISTINCTIVE_LENGTH}}`, "i");
@@ -28,8 +31,8 @@ export function hasToken(text: string): boolean {
 /**
  * Returns a function that hides each token that no public text contains.
  *
- * @param listPublicTexts - returns the texts that the report shows anyway. It may be slow, so it is called only
- * when the first token is found.
+ * @param listPublicTexts - returns the texts that the report shows anyway. It may be slow, so it is called
+ * only when the first token is found.
  */
 export function createTokenMask(listPublicTexts: () => Iterable<string>): (text: string) => string {
   let publicWords: string | undefined;

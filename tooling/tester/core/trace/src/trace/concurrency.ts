@@ -10,7 +10,9 @@
  */
 import type { Nanoseconds } from "../operation.ts";
 
-/** A `SourceLocation` with the text of the line, so that a stored run can be explained without the program. */
+/**
+ * A `SourceLocation` with the text of the line, so that a stored run can be explained without the program.
+ */
 export type SourceLine = { readonly file: string; readonly line: number; readonly text: string };
 
 export const CONCURRENCY_UNITS = ["thread", "task"] as const;

@@ -39,7 +39,9 @@ export interface OperationEvent {
 
 /** A line in a node's source code. */
 export interface SourceLocation {
-  /** Relative to the program's folder, with forward slashes, so that the trace is the same on every machine. */
+  /**
+   * Relative to the program's folder, with forward slashes, so that the trace is the same on every machine.
+   */
   readonly file: string;
   /** Counted from 1. */
   readonly line: number;

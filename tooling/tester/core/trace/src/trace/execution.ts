@@ -23,7 +23,9 @@ export type SourceFile = {
   readonly text: string;
 };
 
-/** A node's work for one message, including the goroutines that it started and the replies that it awaited. */
+/**
+ * A node's work for one message, including the goroutines that it started and the replies that it awaited.
+ */
 export type Execution = {
   readonly node: string;
   readonly at: Nanoseconds;
@@ -189,7 +191,9 @@ export type ExecutedLine = SourceLocation & {
    * identified by its `order`.
    */
   readonly origins?: readonly number[];
-  /** If the line read the value of the wrong reply, the `order` of each line that last replaced that value. */
+  /**
+   * If the line read the value of the wrong reply, the `order` of each line that last replaced that value.
+   */
   readonly lastWrites?: readonly number[];
   /**
    * A legacy field, replaced by `reads` and `writes`. A timer callback may read this execution's state, for

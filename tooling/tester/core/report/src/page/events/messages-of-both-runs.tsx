@@ -1,4 +1,7 @@
-/** The table of messages on a page with two diagrams. Each run numbers its own messages, so the table has to switch. */
+/**
+ * The table of messages on a page with two diagrams. Each run numbers its own messages, so the table has to
+ * switch.
+ */
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { JSX } from "preact";
 import { useContext } from "preact/hooks";

@@ -1,7 +1,10 @@
-/** Shows one case of a finding: its diagram, the details of the active step, and links to other cases. */
+/**
+ * Shows one *case*, which is one occurrence of a finding: its diagram, the details of the active step, and
+ * links to other cases. The *active* step is the one under the pointer, or else the selected one.
+ */
 
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
-import type { Run } from "@gossip-glomers/trace";
+import type { Run, RunCode } from "@gossip-glomers/trace";
 import type { JSX, RefObject } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { PageData } from "../../page-data.ts";
@@ -52,7 +55,6 @@ export function CaseView(props: Props): JSX.Element {
   // Clamp the index, which may be left over from a case with more steps.
   const activeIndex = Math.min(hoveredIndex ?? selectedIndex, steps.length - 1);
   const activeStep = steps[activeIndex];
-  const activeLine = activeStep?.source ?? activeStep?.visit;
   // The code listing is long, so it changes on click rather than on hover.
   const selectedStep = steps[Math.min(selectedIndex, steps.length - 1)];
   useEffect(() => onStepSelect(selectedStep ?? null), [selectedStep]);
@@ -61,11 +63,6 @@ export function CaseView(props: Props): JSX.Element {
   const linearization = finding?.linearization;
   const quotes = finding === undefined ? [] : listQuotes(finding);
   const { code } = data;
-  const message = activeStep?.message;
-  const similarLine =
-    activeLine === undefined && message !== undefined && run !== null && code !== undefined
-      ? findSimilarReplyLine(run, code, message)
-      : undefined;
   const listing = useListing(shownCase.finding === 0 ? finding : undefined, code, run);
   // The listing explains the step that the case opens on. Any other step shows its own code.
   const shownListing = selectedIndex === keyIndex ? listing : null;
@@ -114,14 +111,8 @@ export function CaseView(props: Props): JSX.Element {
             {/* Announce details to screen readers when the user changes steps, but not when a case opens. */}
             <div aria-live={activeIndex === keyIndex ? "off" : "polite"}>
               {!data.isUntimed && <StepDetails step={activeStep} run={run} />}
-              {code !== undefined && activeLine !== undefined && !isActiveStepListed && (
-                <SourceView code={code} source={activeLine} />
-              )}
-              {code !== undefined && similarLine !== undefined && (
-                <>
-                  <p class="after">This reply was not recorded. Another of its type came from here:</p>
-                  <SourceView code={code} source={similarLine} />
-                </>
+              {code !== undefined && (
+                <StepSource step={activeStep} isListed={isActiveStepListed} code={code} run={run} />
               )}
             </div>
           </div>
@@ -129,6 +120,29 @@ export function CaseView(props: Props): JSX.Element {
       )}
       {!hasFooterInColumn && footer}
     </div>
+  );
+}
+
+interface StepSourceProps {
+  readonly step: StoryStep;
+  /** Whether the listing already shows the step's line. */
+  readonly isListed: boolean;
+  readonly code: RunCode;
+  readonly run: Run | null;
+}
+
+/** Shows the source around a step's line. If that line is unknown, shows the line of a similar reply. */
+function StepSource({ step, isListed, code, run }: StepSourceProps): JSX.Element | null {
+  const line = step.source ?? step.visit;
+  if (line !== undefined) return isListed ? null : <SourceView code={code} source={line} />;
+  if (step.message === undefined || run === null) return null;
+  const similarLine = findSimilarReplyLine(run, code, step.message);
+  if (similarLine === undefined) return null;
+  return (
+    <>
+      <p class="after">This reply was not recorded. Another of its type came from here:</p>
+      <SourceView code={code} source={similarLine} />
+    </>
   );
 }
 

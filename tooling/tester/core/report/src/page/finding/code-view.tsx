@@ -159,7 +159,9 @@ const MIN_LISTING_PX = 320;
 /** The room beneath the row that the listing scrolls to. */
 const KEY_ROW_MARGIN_PX = 24;
 
-/** Fits the listing into the first screen, and scrolls only the listing, so that the diagram stays in view. */
+/**
+ * Fits the listing into the first screen, and scrolls only the listing, so that the diagram stays in view.
+ */
 function scrollToKeyRow(listing: HTMLElement | null): void {
   if (listing === null) return;
   const top = listing.getBoundingClientRect().top + scrollY;

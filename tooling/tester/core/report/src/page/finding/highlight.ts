@@ -23,7 +23,10 @@ const HIGHLIGHTER = tagHighlighter([
   { tag: tags.comment, class: "comment" },
 ]);
 
-/** Returns the tokens of each line. The whole file is parsed, because a line may lie within a comment or a string. */
+/**
+ * Returns the tokens of each line. The whole file is parsed, because a line may lie within a comment or a
+ * string.
+ */
 export function highlightLines({ file, text }: SourceFile): readonly (readonly Token[])[] {
   const parser = chooseParser(file);
   const source = text.replaceAll("\r\n", "\n");

@@ -10,8 +10,8 @@ const DELTA_BY_KEY: ReadonlyMap<string, number> = new Map([
 
 /**
  * Calls `onMove` with -1 or 1 for an arrow key. Applies when a button inside `ref` has focus, or when no
- * control has. In the second case, Up and Down scroll the page instead if no step is left or the diagram is off
- * screen.
+ * control has. In the second case, Up and Down scroll the page instead if no step is left or the diagram is
+ * off screen.
  *
  * @param isActive - false while the keys control another diagram
  */

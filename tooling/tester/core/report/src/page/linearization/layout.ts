@@ -2,8 +2,8 @@
  * Lays out a linearization with time running down: one line per operation, in the order in which they take
  * effect, and one lane per client.
  *
- * Lines are evenly spaced, so the vertical axis is not to scale. But it keeps the order of all invocations and
- * completions, so two bars overlap exactly if their operations do.
+ * Lines are evenly spaced, so the vertical axis is not to scale. But it keeps the order of all invocations
+ * and completions, so two bars overlap exactly if their operations do.
  */
 
 import type { FaultRow, OperationRow } from "@gossip-glomers/diagnostics";

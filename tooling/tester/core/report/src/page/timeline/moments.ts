@@ -12,7 +12,9 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 
-/** Returns the times at which the run, a fault, an operation or a message starts or ends, in ascending order. */
+/**
+ * Returns the times at which the run, a fault, an operation or a message starts or ends, in ascending order.
+ */
 export function listMoments(run: Run): readonly Nanoseconds[] {
   const times = new Set([0, run.events.at(-1)?.at ?? 0]);
   const seen = new Set<string>();
