@@ -1,6 +1,7 @@
 /** Shows how one value spread through the cluster, with links that choose another sample value. */
 
 import { type Propagation, renderPropagation, type SampleValue } from "@gossip-glomers/diagnostics";
+import type { JSX } from "preact";
 import type { PageData } from "../page-data.ts";
 import { PropagationDiagram } from "./propagation-diagram.tsx";
 import { type SelectionHandler, toSampleValue } from "./selection.ts";
@@ -14,7 +15,13 @@ interface PropagationViewProps {
   readonly cause: string;
 }
 
-export function PropagationView({ propagation, samples, cause, data, onSelect }: PropagationViewProps) {
+export function PropagationView({
+  propagation,
+  samples,
+  cause,
+  data,
+  onSelect,
+}: PropagationViewProps): JSX.Element {
   const caption = renderPropagation(propagation);
   return (
     <>

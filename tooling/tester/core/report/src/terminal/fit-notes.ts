@@ -18,7 +18,11 @@ export interface Notes {
  * Fits notes into `width`: truncates the longest, then replaces trailing messages with a count, then drops
  * trailing values.
  */
-export function fitNotes({ messages, values }: Notes, width: number, kept = MAX_MESSAGE_NOTES): string {
+export function fitNotes(
+  { messages, values }: Notes,
+  width: number,
+  kept: number = MAX_MESSAGE_NOTES,
+): string {
   const shown = messages.slice(0, kept).map(({ text }) => text);
   const notes = [...shown, ...countOmittedMessages(messages, kept), ...values];
   if (notes.length === 0) return "";
