@@ -47,7 +47,7 @@ export async function execute(
   const { signal } = new AbortController();
   const settings = { part, plan, signal, directory: ".", notify: () => {} };
   const asProcess = createProcessRunner(
-    { ...settings, overlapsWith, waitUntilAlone: async () => {} },
+    { ...settings, overlapsWith, sharedFolders: [], store: "/store", waitUntilAlone: async () => {} },
     executor,
   );
   const runner = isRealTime ? asProcess : createVirtualRunner(part, executor, signal);

@@ -1,6 +1,6 @@
 /** Prints the lines of parts that run in parallel as if the parts had run one after another. */
 
-export interface PartPrinter {
+export interface OrderedWriter {
   /** Holds the text back until all earlier parts have ended. */
   print(text: string): void;
   end(): void;
@@ -21,7 +21,7 @@ export class OrderedPrinter {
   }
 
   /** Adds a part after all earlier ones. */
-  addPart(): PartPrinter {
+  addPart(): OrderedWriter {
     const part: OpenPart = { heldTexts: [], hasEnded: false };
     this.#parts.push(part);
     return {

@@ -75,11 +75,13 @@ export async function runParts(
     // A part's runs may overlap unless the user passed `--jobs 1`. Do not test `jobs` here: it can default to
     // 1 in virtual time, and we still want overlap after a fallback to real time.
     mayOverlapRuns: options.jobs !== 1,
-    isSlow: storesPassingRuns,
-    defersFailures,
-    hasOtherParts: options.hasOtherParts,
-    isOverview: !isOwn && !options.verbose,
     keepsOrder: sharesWorkers,
+    display: {
+      isSlow: storesPassingRuns,
+      isOverview: !isOwn && !options.verbose,
+      defersFailures,
+      isOnlyPart: parts.length === 1 && !options.hasOtherParts,
+    },
   };
   const postponed = new Map<string, Explain>();
 

@@ -10,6 +10,8 @@ import { scheduleParts } from "./schedule-parts.ts";
 beforeEach(() => void vi.useFakeTimers({ toFake: ["performance"] }));
 afterEach(() => void vi.useRealTimers());
 
+const DISPLAY = { isSlow: true, isOverview: false, defersFailures: false, isOnlyPart: false };
+
 type Facts = Partial<Evidence>;
 
 const passing: Facts = {
@@ -40,7 +42,8 @@ async function run(ids: readonly string[], facts: Facts | Error, loners: readonl
     await new Promise(setImmediate);
     running.delete(id);
   }
-  await scheduleParts(tasks, { jobs: 2, isRealTime: true }, context, async ({ part }, slot) => {
+  const options = { jobs: 2, isRealTime: true, display: DISPLAY };
+  await scheduleParts(tasks, options, context, async ({ part }, slot) => {
     await work(part.id);
     if (loners.includes(part.id)) {
       await slot.waitUntilAlone();
@@ -72,7 +75,7 @@ it("with `keepsOrder`, a part's lines wait for the earlier parts, and for no lat
   const output = createRecordedOutput();
   const context = { output, interruption: new Interruption(() => {}) };
   const endById = new Map<string, () => void>();
-  const options = { jobs: 3, isRealTime: false, keepsOrder: true };
+  const options = { jobs: 3, isRealTime: false, keepsOrder: true, display: { ...DISPLAY, isSlow: false } };
   const scheduled = scheduleParts(tasks, options, context, async ({ part }) => {
     await new Promise<void>((resolve) => endById.set(part.id, resolve));
     return createErrorResult("it was killed");

@@ -96,7 +96,13 @@ Exit codes:
     }
 
     output.print(describeSolutions(context));
-    const scheduling = { jobs: options.jobs, isRealTime: true };
+    const display = {
+      isSlow: true,
+      isOverview: false,
+      defersFailures: false,
+      isOnlyPart: solutions.length === 1,
+    };
+    const scheduling = { jobs: options.jobs, isRealTime: true, display };
     const attempts = await scheduleParts(solutions, scheduling, context, (solution, slot) =>
       runPartOnMaelstrom(solution, store, context, slot),
     );
