@@ -9,7 +9,12 @@ import type { TraceEvent } from "@gossip-glomers/trace";
 export function createSelfTestRunner(workerOptions: WorkerOptions): RunSelfTest<LoadableProgram> {
   return async (program) => {
     const pool = await WorkerPool.create({ ...workerOptions, program });
-    const job = { kind: "run", options: parseTestArguments(SELF_TEST_ARGUMENTS, []), seed: 1 };
+    const job = {
+      kind: "run",
+      options: parseTestArguments(SELF_TEST_ARGUMENTS, []),
+      seed: 1,
+      omitsSourceLines: false,
+    };
     const events: TraceEvent[] = [];
     try {
       const result = await pool.perform(job, {

@@ -106,7 +106,15 @@ export async function exploreAndReport(
     if (!result.hasFiredFaults) printRun(baseline, storeRun(baseline, storage), context);
     return interruption.cause?.code ?? (result.hasFiredFaults ? exitCode.valid : exitCode.unknown);
   }
-  const failure = { ...scenario, subject: explored, again, isExplored: true, ...result.failure };
+  // No rerun can add source lines, because a rerun of the seed would deliver the messages in another order.
+  const failure = {
+    ...scenario,
+    subject: explored,
+    again,
+    isExplored: true,
+    omitsSourceLines: false,
+    ...result.failure,
+  };
 
   const isWorthShrinking = failure.outcome.kind !== "crashed";
   const scriptedFailure = isWorthShrinking ? await replayAsScript(failure, signal) : null;

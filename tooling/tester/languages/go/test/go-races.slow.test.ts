@@ -51,7 +51,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
     const loaded = loadProgram({ ...built, args: [variant] });
     const recorded = recorder && (await loaded.prepareRecording?.(options, recorder));
-    const createNodes = recorded ?? loaded.prepareRun(options);
+    const createNodes = recorded ?? loaded.prepareRun(options, false);
     const { environment } = createNodes(() => {});
     const outcome = await runAndJudge({
       options,

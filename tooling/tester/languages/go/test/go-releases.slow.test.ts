@@ -60,7 +60,7 @@ async function runVariant(program: Program, variant: string) {
   const flags = "-w echo --node-count 1 --concurrency 4 --rate 300 --time-limit 4 --preempt 10";
   const options = parseTestArguments(["--module", FIXTURES, ...flags.split(" ")]);
   const loaded = loadProgram({ ...program, args: [variant] });
-  const { environment } = loaded.prepareRun(options)(() => {});
+  const { environment } = loaded.prepareRun(options, false)(() => {});
   const outcome = await runAndJudge({ options, seed: 1, environment });
   if (outcome.kind === "crashed") throw new Error(outcome.reason);
   return outcome;

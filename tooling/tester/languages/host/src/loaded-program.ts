@@ -14,7 +14,7 @@ const EMPTY_FOLDERS = showEmptyFolders(isFolder);
 
 export interface LoadedProgram {
   /** Called once per run. */
-  prepareRun(options: TestOptions, omitsSourceLines?: boolean): CreateNodes;
+  prepareRun(options: TestOptions, omitsSourceLines: boolean): CreateNodes;
   /** Like `prepareRun`, but records the executed lines. Absent if the program cannot be recorded. */
   prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
   /**

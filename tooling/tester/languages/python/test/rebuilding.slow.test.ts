@@ -37,7 +37,7 @@ function run(loaded: LoadedProgram): Promise<RunOutcome> {
     options: OPTIONS,
     seed: 1,
     again: "",
-    environment: loaded.prepareRun(OPTIONS)(() => {}).environment,
+    environment: loaded.prepareRun(OPTIONS, false)(() => {}).environment,
   });
 }
 

@@ -29,7 +29,7 @@ export function loadJudged(program: PythonProgram) {
     const options = parseTestArguments([...workload, "--module", program.root, ...args]);
     const createNodes = recorder
       ? await loaded.prepareRecording?.(options, recorder)
-      : loaded.prepareRun(options);
+      : loaded.prepareRun(options, false);
     assert(createNodes, "the program cannot be recorded");
     const { environment } = createNodes(() => {});
     const outcome = await runAndJudge({ options, seed, environment, ...(recorder && { trace: recorder }) });

@@ -69,7 +69,7 @@ export function load(program: PythonProgram): Run {
   onTestFinished(() => loaded.close?.());
   return (flags = [], seed = 1) => {
     const options = parseTestArguments([...TEST, "--module", program.root, ...flags]);
-    const { environment } = loaded.prepareRun(options)(() => {});
+    const { environment } = loaded.prepareRun(options, false)(() => {});
     return runAndJudge({ options, seed, again: "", environment });
   };
 }

@@ -39,7 +39,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
     sends: listBaselineSends(outcome.events),
     nemesisTurns: listNemesisTurns(outcome.events),
   };
-  const controls = { signal, baseline, omitsSourceLines: true, mutesOutput: true };
+  const controls = { signal, baseline, mutesOutput: true };
   const runVariant = (variant: TestOptions) => runForVerdict(vary(run, { options: variant }), controls);
   const tryVariant: TryVariant = async (variant) => classify(await runVariant(variant), run);
   // Start the fault-free rerun now, so that the worker runs it while this thread computes the findings.

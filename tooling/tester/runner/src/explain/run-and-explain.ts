@@ -15,7 +15,7 @@ export async function runTest(
   test: Test,
   controls: Pick<RunControls, "signal" | "again"> = {},
 ): Promise<CompletedRun> {
-  const found = await runForVerdict(test, { ...controls, omitsSourceLines: defersSourceLines(test.subject) });
+  const found = await runForVerdict(test, { ...controls, sourceLines: chooseSourceLines(test) });
   const { run } = await explainFailure(found, { signal: controls.signal });
   return run;
 }
@@ -30,9 +30,11 @@ export async function runAndExplain(
   storeConfig: StoreConfig,
 ): Promise<Explanation & { readonly folder: string }> {
   const { onVerdict, smallRun, ...controls } = config;
-  // Some runtimes record source lines slowly, and so leave them to a rerun.
-  const omitsSourceLines = defersSourceLines(test.subject);
-  const unsaved = await runAndStoreLive(test, { ...controls, omitsSourceLines }, storeConfig);
+  const unsaved = await runAndStoreLive(
+    test,
+    { ...controls, sourceLines: chooseSourceLines(test) },
+    storeConfig,
+  );
   const store = (run: CompletedRun) => ({ folder: unsaved.save(run) });
   try {
     // The first rerun withdraws the verdict if a node waited for real I/O.
@@ -41,4 +43,9 @@ export async function runAndExplain(
     // Finish the stored run even if explaining throws.
     unsaved.close();
   }
+}
+
+/** A single test records its source lines at once, unless its runtime is so slow at it that a rerun is cheaper. */
+function chooseSourceLines({ subject }: Test): "always" | "if cheap" {
+  return defersSourceLines(subject) ? "if cheap" : "always";
 }

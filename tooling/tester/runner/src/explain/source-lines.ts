@@ -38,7 +38,7 @@ export async function withSourceLines(
   signal: AbortSignal,
 ): Promise<CompletedRun> {
   const { subject, again, outcome } = run;
-  if (run.omitsSourceLines !== true || !hasSource(subject) || signal.aborted) return run;
+  if (!run.omitsSourceLines || !hasSource(subject) || signal.aborted) return run;
   if (cited === undefined && !mayCiteLines(outcome)) return run;
   const controls = { ...limits, signal, again, omitsSourceLines: false, mutesOutput: true };
   if (cited !== "any message" && outcome.kind === "judged" && !needsAllLines(outcome)) {

@@ -25,7 +25,7 @@ async function retry(first: Conditions, facts: AttemptFacts) {
   function createAttempt({ planned }: Position, conditions: Conditions, facts: AttemptFacts): MadeAttempt {
     const outcome = createCrashedOutcome([{ kind: "log", at: 0, node: "n0", line: "" }], "too much");
     trace ??= new WeakRef(outcome.events);
-    const run = { ...TEST, outcome, again: "", machineLoad: null, files: [] };
+    const run = { ...TEST, outcome, again: "", machineLoad: null, omitsSourceLines: false, files: [] };
     function save(): string {
       observed.isSaved = run.outcome.events.length > 0;
       return "folder";

@@ -13,6 +13,7 @@ const RUN: CompletedRun = {
   again: "",
   outcome: createCrashedOutcome([], ""),
   machineLoad: null,
+  omitsSourceLines: false,
   files: [],
 };
 

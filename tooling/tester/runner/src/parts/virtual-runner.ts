@@ -138,7 +138,7 @@ async function repeatOneAtATime(
     latencyDistribution: "constant",
   } as const;
   const test = vary(run, { options, seed: chooseOtherSeed(run) });
-  const repeat = await runForVerdict(test, { signal, omitsSourceLines: true, mutesOutput: true });
+  const repeat = await runForVerdict(test, { signal, mutesOutput: true });
   const { problem, inconclusiveReason } = examineRun(part, planned, repeat);
   return {
     hasFailed: problem !== null || inconclusiveReason === "too short",

@@ -5,11 +5,8 @@ import type { SavedFile } from "@gossip-glomers/trace";
 
 /** The engine's `RunConfig` without the fields that depend on the kind of subject. */
 export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineLoad" | "mayShareState"> {
-  /**
-   * Whether to skip recording the source line that sent each message. In `runForVerdict`, the default is
-   * `hasCostlyLines`.
-   */
-  readonly omitsSourceLines?: boolean;
+  /** Whether to skip recording the source line that sent each message. */
+  readonly omitsSourceLines: boolean;
   /**
    * Whether to discard a server's `console` output. This keeps a repeated run from printing the same output
    * again.

@@ -59,7 +59,7 @@ export async function exploreInWorker(
     seed: config.seed,
     limits,
     mayShareState: subject.runtime.mayShareState,
-    omitsSourceLines: config.omitsSourceLines === true,
+    omitsSourceLines: config.omitsSourceLines,
   };
   const { run, exploration } = await performAndJudge(subject, job, config, (progress) => {
     latest = progress;
@@ -84,7 +84,7 @@ function createRunJob(kind: "run" | "screen", { runtime }: ResolvedModule, confi
     seed,
     mayShareState: runtime.mayShareState,
     endsEarly: endsEarly === true,
-    omitsSourceLines: omitsSourceLines === true,
+    omitsSourceLines,
     ...(baseline && { baseline }),
     maxMessages: config.maxMessages,
     maxEvents: config.maxEvents,

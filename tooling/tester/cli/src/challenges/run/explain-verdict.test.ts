@@ -51,6 +51,7 @@ it("stores a run that overloaded the tester as not judged, and reports nothing a
         outcome: createCrashedOutcome([], "late"),
         again: "again",
         machineLoad: null,
+        omitsSourceLines: false,
         files: [],
       },
       evidence: {

@@ -150,7 +150,7 @@ function planSourceLines(
   { run, planned, evidence, conditions }: ExecutedRun,
 ): SourceLineOptions {
   const limits = { maxMessages: planned.budget?.maxMessages };
-  if (run.outcome.kind === "crashed" || run.omitsSourceLines !== true) return { limits };
+  if (run.outcome.kind === "crashed" || !run.omitsSourceLines) return { limits };
   if (hasEndedInStorm(run.outcome)) {
     // Endless resending is stopped only in a run with a budget, so the repeat needs the same one.
     const budget =

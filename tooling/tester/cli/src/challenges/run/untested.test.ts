@@ -15,6 +15,7 @@ function describePass(subjectArgs: readonly string[], unconfirmed: string | null
     again: "",
     outcome: createCrashedOutcome([], ""),
     machineLoad: null,
+    omitsSourceLines: false,
     files: [],
   };
   return describeUntested(run, [{ run: "smoke", status: "valid", problem: null, metrics: [] }], unconfirmed);

@@ -15,7 +15,7 @@ const idleListeners = new Map<string, readonly ((...args: unknown[]) => void)[]>
 /** The nodes take over the thread's error handling, so only one call may be in progress at a time. */
 export async function runInThisThread(
   load: () => Promise<LoadedProgram>,
-  config: Omit<RunConfig, "environment"> & { readonly omitsSourceLines?: boolean },
+  config: Omit<RunConfig, "environment"> & { readonly omitsSourceLines: boolean },
 ): Promise<{ readonly outcome: RunOutcome } & Required<Pick<RunEnd, "files" | "ioReach">>> {
   const { prepareStackTrace, stackTraceLimit } = Error;
   Error.stackTraceLimit = STACK_TRACE_LIMIT;

@@ -55,8 +55,11 @@ const REPORT_INTERVAL_MS = 100;
 export type SimulatedRun = SimulationOutput & RunEnd;
 
 interface SimulationConfig extends Omit<RunConfig, "environment"> {
-  readonly omitsSourceLines?: boolean;
+  readonly omitsSourceLines: boolean;
 }
+
+/** A run that records executed lines always records the lines that send messages, too. */
+type RecordingConfig = Omit<SimulationConfig, "omitsSourceLines">;
 
 export interface JobContext<Note> {
   /** The command's working directory. */
@@ -72,7 +75,7 @@ export interface JobContext<Note> {
   /** Like `stream`, but ends the run with a need for real time if a node uses real I/O. */
   streamUntilRealIo(config: Omit<SimulationConfig, "trace">): Promise<RunEnd>;
   /** Replays a run, and returns the requested executions, or none if the replay diverges. */
-  record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]>;
+  record(config: RecordingConfig, request: RecordingRequest): Promise<readonly Execution[]>;
   /** Sends a node's log to the main thread. Pass this as `writeLogFile` for the job's final run. */
   sendLogFile(node: string, text: string): void;
   /** Reports progress to the main thread. Throttled, and silent just after the job starts. */
@@ -298,12 +301,15 @@ function reportFailure(error: unknown): void {
   else report({ kind: "failed", message, culprit: error instanceof InvalidValue ? "program" : "unknown" });
 }
 
-async function record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]> {
+async function record(config: RecordingConfig, request: RecordingRequest): Promise<readonly Execution[]> {
   const recorder = new Recorder();
   const createNodes = await loaded?.prepareRecording?.(config.options, recorder);
   if (createNodes === undefined) return [];
   return recordExecutions(recorder, request, ({ signal, trace }) =>
-    simulate({ ...config, signal: AbortSignal.any([signal, controller.signal]), trace }, createNodes),
+    simulate(
+      { ...config, signal: AbortSignal.any([signal, controller.signal]), trace, omitsSourceLines: false },
+      createNodes,
+    ),
   );
 }
 

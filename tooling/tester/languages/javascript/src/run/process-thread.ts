@@ -27,7 +27,8 @@ async function runProcessThread(data: ThreadData): Promise<void> {
   // Creating the process makes system calls, so it has to wait for the first turn.
   const start = channel.receive();
   const { createProcess } = await loadJavaScript(data.program);
-  const simulated = createProcess(system);
+  const omitsSourceLines = false;
+  const simulated = createProcess(system, omitsSourceLines);
 
   // Each turn is a callback of the event loop, so that the program's ticks and microtasks follow in Node's order.
   function takeTurn(command: Command): void {

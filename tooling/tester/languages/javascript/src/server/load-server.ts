@@ -88,7 +88,7 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
   const { hasRealFiles } = program;
   const hostHooks = { locateError, hasRealFiles, ...(hasRealFiles && { rewriteLog: restorePaths }) };
 
-  function createEnvironment(onStep: OnStep, omitsSourceLines = false): CreateEnvironment {
+  function createEnvironment(onStep: OnStep, omitsSourceLines: boolean): CreateEnvironment {
     return inVirtualTime(
       { nodeClass, instantiate: (running) => instantiate(running, evaluate) },
       {
