@@ -2,6 +2,7 @@ import type { ProgramRequest } from "./assign/assign-programs.ts";
 
 /** The options of `glomers challenges`. */
 export interface ChallengesOptions extends ProgramRequest {
+  /** The ids of the selected parts, including unofficial variants such as 5c+f. */
   readonly ids: readonly string[];
   /** The value of `--hint`, or true if it has none. */
   readonly hint: string | true | null;

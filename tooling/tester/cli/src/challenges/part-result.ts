@@ -34,9 +34,14 @@ export interface Report extends Result {
    * the original run.
    */
   readonly lead?: Headline;
-  /** The rows that follow `lead` where a long report repeats it. */
+  /**
+   * A short code listing. If a long report scrolls off the screen, we repeat `lead` and these rows below it.
+   */
   readonly reminder?: readonly string[];
-  /** Says how a failed extra test differs from the official one, and quotes the broken condition. May be empty. */
+  /**
+   * Explains the verdict: how a failed extra test differs from the official one, and which condition of the
+   * task is broken. May be empty.
+   */
   readonly basis: string;
   /** The condition that the headline breaks. Null or omitted if it breaks none by itself. */
   readonly condition?: Condition | null;
@@ -48,7 +53,7 @@ export interface Report extends Result {
   readonly pageUrl: string | null;
   /** The folder with the nodes' logs, if the report names it. */
   readonly logs?: string | undefined;
-  /** Warnings that are shown even if the challenge passed. */
+  /** Warnings that are shown even if the part passed. */
   readonly notes: readonly string[];
   /** If the part passed with a warning about an exception, this is the exception's code listing. */
   readonly listing?: string | undefined;
@@ -68,7 +73,7 @@ export const EMPTY_REPORT: Report = {
 
 export type TimedResult = PartResult & { readonly tookMs: number };
 
-/** The latest result of each challenge, by the challenge's id. */
+/** The latest result of each part, by the part's id. */
 export type PartResults = ReadonlyMap<string, TimedResult>;
 
 export function createErrorResult(error: string): PartResult {

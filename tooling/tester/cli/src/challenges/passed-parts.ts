@@ -1,16 +1,4 @@
-/**
- * Records in the store which parts each program has passed, and with which inputs. The record outlives the runs,
- * which `clean` deletes.
- *
- * `passed.json` maps each program's path to its passes. Paths are relative to the store, so the whole folder
- * can be moved. The `FAILURES_KEY` entry lists each program's parts whose latest result was a failure.
- *
- * A pass is current only if its digests match the program's. The file may also hold passes that have no digest, or
- * one from another hash method. We cannot tell which code they tested, so they count as passes of an earlier version.
- */
-
-import { existsSync, readFileSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
+import { relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { PART_IDS } from "@gossip-glomers/challenges";
 import type { Subject } from "@gossip-glomers/engine";
@@ -19,39 +7,12 @@ import { toProcess } from "@gossip-glomers/programs/detect-language";
 import type { InputScope } from "@gossip-glomers/programs/inputs/scope";
 import { type InputSnapshot, snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
-import { writeOutputFile } from "@gossip-glomers/runner/store/output-files";
-import { createForeignFileError } from "@gossip-glomers/runner/store/prepare-store";
-
-const FILE_NAME = "passed.json";
-
-/** The key for failures in `passed.json`. Program keys are relative paths, so they cannot clash with it. */
-const FAILURES_KEY = "/failed";
+import { type Failure, type Pass, readFailures, readPasses, writeRecord } from "./passed-file.ts";
 
 /** The current `digestMethod`: `Pass.code` holds the snapshot's `codeDigest`. */
 const DIGEST_METHOD = "reachable-inputs";
 
-export interface Pass {
-  /** The part's id. The name `row` is part of the file format. */
-  readonly row: string;
-  /** The digest of the program's code. Null if the file has only the part's id. */
-  readonly code: string | null;
-  /** How `code` was computed. Null if the file does not say. */
-  readonly digestMethod: string | null;
-  readonly args: readonly string[];
-  readonly env?: Subject["env"];
-  /**
-   * The snapshot's `digest`. If it is missing, the part is still listed as passed, but `--changed` reruns it.
-   */
-  readonly inputs?: string | undefined;
-  /** The snapshot's `namedDigest`. */
-  readonly namedInputs?: string | undefined;
-  readonly msgsPerOp: number | null;
-}
-
-/** Records a failed part, and which version of the program failed it. */
-type Failure = Pick<Pass, "row" | "code" | "digestMethod" | "args" | "env">;
-
-type ProgramPlace = Pick<InputScope, "subject" | "directory" | "store">;
+type ProgramLocation = Pick<InputScope, "subject" | "directory" | "store">;
 
 interface PassedParts {
   readonly current: readonly string[];
@@ -60,7 +21,7 @@ interface PassedParts {
 }
 
 /** Returns a program's passes, oldest first. */
-export function listPasses(place: ProgramPlace): readonly Pass[] {
+export function listPasses(place: ProgramLocation): readonly Pass[] {
   return lookUp(readPasses(place.store), place);
 }
 
@@ -68,26 +29,27 @@ export function listPasses(place: ProgramPlace): readonly Pass[] {
  * Returns the latest failure of each part that is still failing. Considers only runs with the same arguments
  * and environment variables.
  */
-export function listFailures(place: ProgramPlace): readonly Failure[] {
+export function listFailures(place: ProgramLocation): readonly Failure[] {
   const failures = lookUp(readFailures(place.store), place);
   return failures.filter((failure) => hasSameSettings(failure, place.subject));
 }
 
-function getKey({ subject, directory, store }: ProgramPlace): string {
+/** Returns the program's key in `passed.json`. */
+function getKey({ subject, directory, store }: ProgramLocation): string {
   return relative(store, resolve(directory, toProcess(subject, directory).file));
 }
 
 /**
- * Lists the keys of a program's aliases, so that a Deno or Bun program keeps its results whether it is named
- * by file or by command.
+ * Lists the keys of a program's aliases. A Deno or Bun program can be named by its file or by its command
+ * line, and each form is an *alias* of the other. The program keeps its results under either form.
  */
-function listOtherKeys(place: ProgramPlace): readonly string[] {
+function listOtherKeys(place: ProgramLocation): readonly string[] {
   return listAliases(place.subject, place.directory).map((subject) => getKey({ ...place, subject }));
 }
 
 function lookUp<Result>(
   byProgram: ReadonlyMap<string, readonly Result[]>,
-  place: ProgramPlace,
+  place: ProgramLocation,
 ): readonly Result[] {
   return [...listOtherKeys(place), getKey(place)].flatMap((key) => byProgram.get(key) ?? []);
 }
@@ -100,13 +62,13 @@ export async function addAliases(snapshot: InputSnapshot): Promise<InputSnapshot
   const place = snapshot.scope;
   const { directory, store } = place;
   const passesByProgram = readPasses(store);
-  const stored = listAliases(place.subject, directory).filter((subject) =>
+  const aliases = listAliases(place.subject, directory).filter((subject) =>
     passesByProgram.has(getKey({ ...place, subject })),
   );
   // Use dummy values for the environment and version. Only `--changed` compares them, and `--changed` ignores
   // passes stored under an alias. (Those passes used the other clock, real or virtual.)
   const context = { directory, env: {}, version: "" };
-  const snapshots = await Promise.all(stored.map((subject) => snapshotInputs(subject, store, context)));
+  const snapshots = await Promise.all(aliases.map((subject) => snapshotInputs(subject, store, context)));
   return { ...snapshot, aliases: snapshots.filter((alias) => alias !== null) };
 }
 
@@ -116,8 +78,8 @@ export async function addAliases(snapshot: InputSnapshot): Promise<InputSnapshot
  * @param snapshot - null if the program has not been built yet. All passes then count as current.
  */
 export function classifyPasses(passes: readonly Pass[], snapshot: InputSnapshot | null): PassedParts {
-  const current = listParts(passes.filter((pass) => snapshot === null || isCurrent(pass, snapshot)));
-  return { current, outdated: listParts(passes).filter((id) => !current.includes(id)) };
+  const current = listPartIds(passes.filter((pass) => snapshot === null || isCurrent(pass, snapshot)));
+  return { current, outdated: listPartIds(passes).filter((id) => !current.includes(id)) };
 }
 
 /**
@@ -138,7 +100,7 @@ function isCurrentUnderAlias(pass: Pass, { aliases = [] }: InputSnapshot): boole
 
 /** Returns the parts that the program has passed with exactly these inputs. */
 export function listUnchangedParts(snapshot: InputSnapshot): readonly string[] {
-  return listParts(listPasses(snapshot.scope).filter((pass) => hasSameInputs(pass, snapshot)));
+  return listPartIds(listPasses(snapshot.scope).filter((pass) => hasSameInputs(pass, snapshot)));
 }
 
 /**
@@ -148,30 +110,12 @@ export function listUnchangedParts(snapshot: InputSnapshot): readonly string[] {
 export function recordResults(snapshot: InputSnapshot, results: readonly PartSummary[]): void {
   const { scope } = snapshot;
   const passesByProgram = new Map(readPasses(scope.store));
-  const stored = lookUp(passesByProgram, scope);
-  const digest = { code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
-  let passes = stored.map((pass) => adoptAliasPass(pass, snapshot));
-  const isReplaced = (pass: Pass): boolean => isResultOf(pass, snapshot) || hasSameInputs(pass, snapshot);
-  for (const result of results) {
-    const { id } = result.part;
-    if (result.outcome !== "passed" && result.outcome !== "failed") continue;
-    passes = passes.filter((pass) => pass.row !== id || !isReplaced(pass));
-    if (result.outcome === "passed" && "measures" in result) {
-      passes.push({
-        row: id,
-        ...digest,
-        args: scope.subject.args,
-        env: scope.subject.env,
-        inputs: snapshot.digest ?? undefined,
-        namedInputs: snapshot.namedDigest ?? undefined,
-        msgsPerOp: result.measures.get("msgs/op") ?? null,
-      });
-    }
-  }
+  const storedPasses = lookUp(passesByProgram, scope);
+  const passes = updatePasses(storedPasses, snapshot, results);
   const failuresByProgram = new Map(readFailures(scope.store));
   const storedFailures = lookUp(failuresByProgram, scope);
   const failures = updateFailures(storedFailures, snapshot, results);
-  if (isDeepStrictEqual([passes, failures], [stored, storedFailures])) return;
+  if (isDeepStrictEqual([passes, failures], [storedPasses, storedFailures])) return;
   for (const key of listOtherKeys(scope)) {
     passesByProgram.delete(key);
     failuresByProgram.delete(key);
@@ -179,12 +123,41 @@ export function recordResults(snapshot: InputSnapshot, results: readonly PartSum
   passesByProgram.set(getKey(scope), prunePasses(passes));
   if (failures.length > 0) failuresByProgram.set(getKey(scope), failures);
   else failuresByProgram.delete(getKey(scope));
-  const record: Record<string, unknown> = Object.fromEntries(passesByProgram);
-  if (failuresByProgram.size > 0) record[FAILURES_KEY] = Object.fromEntries(failuresByProgram);
-  writeOutputFile({ flag: "--store", path: join(scope.store, FILE_NAME) }, `${JSON.stringify(record)}\n`);
+  writeRecord(scope.store, passesByProgram, failuresByProgram);
 }
 
-/** Gives a current pass of an alias the snapshot's digests, because it moves to the snapshot's key. */
+function updatePasses(
+  stored: readonly Pass[],
+  snapshot: InputSnapshot,
+  results: readonly PartSummary[],
+): readonly Pass[] {
+  const { args, env } = snapshot.scope.subject;
+  const isSameVersion = (pass: Pass): boolean => isResultOf(pass, snapshot) || hasSameInputs(pass, snapshot);
+  let passes = stored.map((pass) => adoptAliasPass(pass, snapshot));
+  for (const result of results) {
+    const { id } = result.part;
+    if (result.outcome !== "passed" && result.outcome !== "failed") continue;
+    passes = passes.filter((pass) => pass.row !== id || !isSameVersion(pass));
+    if (result.outcome === "passed" && "measures" in result) {
+      passes.push({
+        row: id,
+        code: snapshot.codeDigest,
+        digestMethod: DIGEST_METHOD,
+        args,
+        env,
+        inputs: snapshot.digest ?? undefined,
+        namedInputs: snapshot.namedDigest ?? undefined,
+        msgsPerOp: result.measures.get("msgs/op") ?? null,
+      });
+    }
+  }
+  return passes;
+}
+
+/**
+ * If a pass is current under an alias, replaces its digests with the snapshot's, because the pass moves to
+ * the snapshot's key.
+ */
 function adoptAliasPass(pass: Pass, snapshot: InputSnapshot): Pass {
   if (!isCurrentUnderAlias(pass, snapshot)) return pass;
   const namedInputs = snapshot.namedDigest ?? undefined;
@@ -234,7 +207,7 @@ function hasSameInputs({ inputs }: Pass, { digest, processDigest }: InputSnapsho
  */
 function prunePasses(passes: readonly Pass[]): readonly Pass[] {
   const kept = new Set<Pass | undefined>();
-  for (const id of listParts(passes)) {
+  for (const id of listPartIds(passes)) {
     const ofPart = passes.filter(({ row }) => row === id);
     kept.add(ofPart.at(-1));
     kept.add(ofPart.toSorted((a, b) => (a.msgsPerOp ?? 0) - (b.msgsPerOp ?? 0)).at(-1));
@@ -242,89 +215,11 @@ function prunePasses(passes: readonly Pass[]): readonly Pass[] {
   return passes.filter((pass) => kept.has(pass));
 }
 
-function listParts(results: readonly Pick<Pass, "row">[]): readonly string[] {
+function listPartIds(results: readonly Pick<Pass, "row">[]): readonly string[] {
   return PART_IDS.filter((id) => results.some(({ row }) => row === id));
 }
 
 /** Returns the ids of the parts that any program has passed or failed in a store. */
 export function listRecordedParts(store: string): readonly string[] {
-  return listParts([...readPasses(store).values(), ...readFailures(store).values()].flat());
-}
-
-/**
- * Returns each program's passes, oldest first. The keys are program paths relative to the store. A missing or
- * damaged file gives an empty map.
- */
-export function readPasses(store: string): ReadonlyMap<string, readonly Pass[]> {
-  const { [FAILURES_KEY]: _failures, ...passes } = readRecord(store);
-  return parseLists(passes);
-}
-
-function readFailures(store: string): ReadonlyMap<string, readonly Failure[]> {
-  const failuresByProgram = new Map<string, readonly Failure[]>();
-  for (const [path, entries] of parseLists(Object(readRecord(store)[FAILURES_KEY]))) {
-    const failures = entries.map(({ row, code, digestMethod, args, env }) => ({
-      row,
-      code,
-      digestMethod,
-      args,
-      env,
-    }));
-    failuresByProgram.set(path, failures);
-  }
-  return failuresByProgram;
-}
-
-/**
- * @param displayName - the value of `--store`, for the error message
- * @throws {OptionError} if the store has a `passed.json` that we did not write, and must not replace
- */
-export function assertOwnRecord(store: string, displayName: string): void {
-  const path = join(store, FILE_NAME);
-  if (existsSync(path) && !isOwnRecord(path)) throw createForeignFileError(join(displayName, FILE_NAME));
-}
-
-/** Our record is an object that maps each program to a list of passes. */
-function isOwnRecord(path: string): boolean {
-  try {
-    const record: unknown = JSON.parse(readFileSync(path, "utf8"));
-    if (typeof record !== "object" || record === null || Array.isArray(record)) return false;
-    const isPass = (entry: unknown): boolean => PART_IDS.some((id) => id === parsePass(entry).row);
-    return Object.entries(record).every(
-      ([key, list]) => key === FAILURES_KEY || (Array.isArray(list) && list.every(isPass)),
-    );
-  } catch {
-    return false;
-  }
-}
-
-function readRecord(store: string): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(readFileSync(join(store, FILE_NAME), "utf8")));
-  } catch {
-    return {};
-  }
-}
-
-function parseLists(lists: Readonly<Record<string, unknown>>): ReadonlyMap<string, readonly Pass[]> {
-  return new Map(
-    Object.entries(lists).map(([path, list]) => [path, Array.isArray(list) ? list.map(parsePass) : []]),
-  );
-}
-
-function parsePass(entry: unknown): Pass {
-  const fields = typeof entry === "object" && entry !== null ? entry : { row: entry };
-  const { row, code, digestMethod, args, env, inputs, namedInputs, msgsPerOp }: Record<string, unknown> = {
-    ...fields,
-  };
-  return {
-    row: String(row),
-    code: typeof code === "string" ? code : null,
-    digestMethod: typeof digestMethod === "string" ? digestMethod : null,
-    args: Array.isArray(args) ? args.map(String) : [],
-    env: env === undefined ? undefined : Object(env),
-    inputs: typeof inputs === "string" ? inputs : undefined,
-    namedInputs: typeof namedInputs === "string" ? namedInputs : undefined,
-    msgsPerOp: typeof msgsPerOp === "number" ? msgsPerOp : null,
-  };
+  return listPartIds([...readPasses(store).values(), ...readFailures(store).values()].flat());
 }

@@ -46,7 +46,7 @@ export interface FolderResult {
 }
 
 /** One program's status on one part, according to one store. */
-interface Standing extends FolderResult {
+interface StoredStatus extends FolderResult {
   /** The absolute path of the program. */
   readonly program: string;
   /** Whether the status applies to the program's current version. */
@@ -64,17 +64,19 @@ export async function readProgress(
   place: Place,
 ): Promise<Progress> {
   const disk = new DiskCache();
-  const here = await readStandings(table, ".", storeName, place, disk);
-  const below: Standing[] = [];
+  const here = await readStoredStatuses(table, ".", storeName, place, disk);
+  const below: StoredStatus[] = [];
   for (const folder of listFoldersBelow(here, storeName, place.directory)) {
     const ownTable = chooseForRecordedParts(parts, storeName, { ...place, directory: folder });
-    below.push(...(await readStandings(ownTable, relative(place.directory, folder), storeName, place, disk)));
+    below.push(
+      ...(await readStoredStatuses(ownTable, relative(place.directory, folder), storeName, place, disk)),
+    );
   }
 
   const statuses = new Map<string, PartStatus>();
   for (const own of here) {
     const others = below.filter(({ id, program }) => id === own.id && program === own.program);
-    statuses.set(own.id, combineStandings([own, ...others]));
+    statuses.set(own.id, combineStatuses([own, ...others]));
   }
   const elsewhere: FolderResult[] = [];
   for (const { id } of parts) {
@@ -112,13 +114,13 @@ export function listSolvedIds(
 /**
  * Returns the best status across stores. As within one store, a failure of the current code overrides a pass.
  */
-function combineStandings(standings: readonly Standing[]): PartStatus {
-  if (standings.some(({ status, isCurrent }) => status === "failed" && isCurrent)) return "failed";
-  return findBest(standings)?.status ?? "not run";
+function combineStatuses(storedStatuses: readonly StoredStatus[]): PartStatus {
+  if (storedStatuses.some(({ status, isCurrent }) => status === "failed" && isCurrent)) return "failed";
+  return findBest(storedStatuses)?.status ?? "not run";
 }
 
-function findBest(standings: readonly Standing[]): Standing | undefined {
-  return standings.toSorted((a, b) => rank(b.status) - rank(a.status))[0];
+function findBest(storedStatuses: readonly StoredStatus[]): StoredStatus | undefined {
+  return storedStatuses.toSorted((a, b) => rank(b.status) - rank(a.status))[0];
 }
 
 function rank(status: PartStatus): number {
@@ -126,16 +128,16 @@ function rank(status: PartStatus): number {
 }
 
 /** @param folder - the table's folder, relative to the working directory */
-async function readStandings(
+async function readStoredStatuses(
   table: ProgramTable,
   folder: string,
   storeName: string,
   place: Place,
   disk: DiskCache,
-): Promise<readonly Standing[]> {
+): Promise<readonly StoredStatus[]> {
   const directory = resolve(place.directory, folder);
   const store = resolve(directory, storeName);
-  const standings: Standing[] = [];
+  const storedStatuses: StoredStatus[] = [];
   for (const { program, parts } of listAssignments(table)) {
     const { subject, entry } = program;
     const passes = listPasses({ subject, directory, store });
@@ -153,10 +155,10 @@ async function readStandings(
       else if (failure !== undefined) status = "failed";
       else if (outdated.includes(id)) status = "changed";
       const isCurrent = status === "passed" || hasCurrentFailure;
-      standings.push({ id, status, folder, program: resolve(directory, entry.file), isCurrent });
+      storedStatuses.push({ id, status, folder, program: resolve(directory, entry.file), isCurrent });
     }
   }
-  return standings;
+  return storedStatuses;
 }
 
 /**
@@ -164,18 +166,18 @@ async function readStandings(
  * program.
  */
 function listFoldersBelow(
-  here: readonly Standing[],
+  here: readonly StoredStatus[],
   storeName: string,
   directory: string,
 ): readonly string[] {
   // Subfolders have their own stores only if `--store` is a relative path inside the working directory.
   if (!isWithin(resolve(directory, storeName), directory) || isAbsolute(storeName)) return [];
-  const onTheWay = here.flatMap(({ program }) => listAncestors(program));
-  const folders = new Set([...listEntries(directory), ...onTheWay]);
+  const programAncestors = here.flatMap(({ program }) => listAncestors(program));
+  const folders = new Set([...listEntries(directory), ...programAncestors]);
   return [...folders].filter((folder) => folder !== directory && isWithin(folder, directory));
 }
 
-/** Returns the absolute paths of all that is in a folder. */
+/** Returns the absolute paths of a folder's files and subfolders. */
 export function listEntries(directory: string): readonly string[] {
   return listNames(directory).map((name) => join(directory, name));
 }

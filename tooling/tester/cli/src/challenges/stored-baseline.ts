@@ -5,7 +5,8 @@ import type { Baseline, LookUpMetrics } from "@gossip-glomers/challenges";
 import type { InputScope } from "@gossip-glomers/programs/inputs/scope";
 import type { InputSnapshot } from "@gossip-glomers/programs/inputs/snapshot";
 import { escapeControls } from "@gossip-glomers/report/terminal";
-import { isResultOf, type Pass, readPasses } from "./passed-parts.ts";
+import { type Pass, readPasses } from "./passed-file.ts";
+import { isResultOf } from "./passed-parts.ts";
 
 interface StoredPass extends Pass {
   /** The absolute path of the program that passed. */

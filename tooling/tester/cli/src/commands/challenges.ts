@@ -24,13 +24,9 @@ import {
 } from "../challenges/assign/assign-programs.ts";
 import { rememberProgram } from "../challenges/assign/remember-program.ts";
 import { saveTable } from "../challenges/assign/save-table.ts";
+import { selectParts } from "../challenges/assign/select-parts.ts";
 import { skipUnchanged } from "../challenges/assign/skip-unchanged.ts";
-import {
-  describeSolutions,
-  findSolutions,
-  isSolutionTable,
-  selectParts,
-} from "../challenges/assign/solutions.ts";
+import { describeSolutions, findSolutions, isSolutionTable } from "../challenges/assign/solutions.ts";
 import type { ChallengesOptions } from "../challenges/command-options.ts";
 import { watchCourse } from "../challenges/course/watch-course.ts";
 import { hintOption, printHint } from "../challenges/print/print-hint.ts";
@@ -122,8 +118,8 @@ export const challenges = defineCommand({
     store: textOption("--store <dir>", "folder for stored runs", "store"),
   },
   moreOptions: [...listForwardedOptions("challenges"), ...resultOptions],
-  // Always accept them here, and validate them later. Only the working directory tells us whether there is a
-  // program.
+  // Always accept arguments after `--`, and validate them later. Only the working directory tells us whether
+  // there is a program to receive them.
   acceptsProgramArgs: () => true,
   help: `Examples:
   glomers challenges                       in your repository: run every part that has a program
@@ -162,25 +158,7 @@ Exit codes:
       ownIds,
       hasParts: operands.length > 0,
     };
-    const rival = ["--list", "--watch", "--solutions"].find((name) => reader.flag(name));
-    if (values.save && rival !== undefined) throw new OptionError(`Expected --save or ${rival}, not both`);
-    if (values.hint !== null && (values.save || values.list))
-      throw new OptionError(`Expected --hint or ${values.save ? "--save" : "--list"}, not both`);
-    // Validate now, or a bad value would be reported as a failure of every part.
-    parseRunOptions(testArguments);
-    if (flags.named === null) return options;
-    const subject = { ...flags.named, args: programArgs };
-    if (values.solutions) throw new OptionError(`Expected --${subject.kind} or --solutions, not both`);
-    if (!options.hasParts && !values.list && values.hint === null) {
-      throw new OptionError(
-        `Which challenge does your program solve? Name its parts: ${getCliName()} challenges 3d ${formatSubject(subject)}`,
-      );
-    }
-    if (values.virtual && subject.kind === "bin") {
-      throw new OptionError(
-        "Expected --bin or --virtual, not both: a program runs in real time, unless you pass its source with --module",
-      );
-    }
+    assertCompatibleOptions(options);
     return options;
   },
   async run(options, context) {
@@ -188,23 +166,10 @@ Exit codes:
     if (options.save) return saveTable(options, context);
     const folder = new Folder(context);
     const table = await createProgramTable(options, context, folder);
-    const assignments = table === null ? [] : listAssignments(table);
-    const subjects = assignments.map(({ program }) => program.subject);
-    assertOptionsApply(options, subjects);
+    assertOptionsApply(options, table === null ? [] : listSubjects(table));
     if (options.list) return printList(options, table, folder, context);
     if (table === null) return runTable(await createSolutionTable(options, context), options, context);
-    if (options.watch) {
-      // Watch rounds cannot prompt the user, so save the chosen programs for them.
-      const picked = assignments.filter(
-        ({ program }) => program.origin === "named" && options.flags.named === null,
-      );
-      for (const assignment of picked) await rememberProgram(assignment, context);
-      const argv = context.argv.filter((argument) => argument !== "--watch");
-      const command = { subjects, store: options.store, argv, programArgs: context.programArgs };
-      const { readKey, runCommand } = context;
-      if (readKey === undefined) return watchAndRepeat(command, context);
-      return watchCourse(command, table, options, { readKey, runCommand }, context);
-    }
+    if (options.watch) return watchTable(table, options, context);
     const remaining = options.changed ? await skipUnchanged(table, options, context) : table;
     if (listAssignments(remaining).length === 0 && listOpenQuestions(remaining).length === 0) {
       context.output.print("Nothing to run. Without --changed, every part runs again.");
@@ -213,6 +178,53 @@ Exit codes:
     return runTable(remaining, options, context);
   },
 });
+
+/** @throws {OptionError} if the options are invalid, or contradict each other */
+function assertCompatibleOptions(options: ChallengesOptions): void {
+  const { flags, save, list, watch, solutions, hint, virtual } = options;
+  if (save && list) throw new OptionError("Expected --save or --list, not both");
+  if (save && watch) throw new OptionError("Expected --save or --watch, not both");
+  if (save && solutions) throw new OptionError("Expected --save or --solutions, not both");
+  if (hint !== null && save) throw new OptionError("Expected --hint or --save, not both");
+  if (hint !== null && list) throw new OptionError("Expected --hint or --list, not both");
+  // Validate the forwarded options now, or a bad value would be reported as a failure of every part.
+  parseRunOptions(options.testArguments);
+
+  if (flags.named === null) return;
+  const subject = { ...flags.named, args: flags.args };
+  if (solutions) throw new OptionError(`Expected --${subject.kind} or --solutions, not both`);
+  if (!options.hasParts && !list && hint === null) {
+    throw new OptionError(
+      `Which challenge does your program solve? Name its parts: ${getCliName()} challenges 3d ${formatSubject(subject)}`,
+    );
+  }
+  if (virtual && subject.kind === "bin") {
+    throw new OptionError(
+      "Expected --bin or --virtual, not both: a program runs in real time, unless you pass its source with --module",
+    );
+  }
+}
+
+function listSubjects(table: ProgramTable): readonly Subject[] {
+  return listAssignments(table).map(({ program }) => program.subject);
+}
+
+async function watchTable(
+  table: ProgramTable,
+  options: ChallengesOptions,
+  context: Context,
+): Promise<ExitCode> {
+  // Watch rounds cannot prompt the user, so remember the programs that the user has just picked from a menu.
+  for (const assignment of listAssignments(table)) {
+    const isPicked = assignment.program.origin === "named" && options.flags.named === null;
+    if (isPicked) await rememberProgram(assignment, context);
+  }
+  const { readKey, runCommand, programArgs } = context;
+  const argv = context.argv.filter((argument) => argument !== "--watch");
+  const command = { subjects: listSubjects(table), store: options.store, argv, programArgs };
+  if (readKey === undefined) return watchAndRepeat(command, context);
+  return watchCourse(command, table, options, { readKey, runCommand }, context);
+}
 
 /** @throws {OptionError} if there is no solution, or the store is not writable */
 async function createSolutionTable(options: ChallengesOptions, context: Context): Promise<ProgramTable> {

@@ -38,6 +38,7 @@ type CheckNote =
   | { readonly kind: "print" | "printError"; readonly text: string }
   | { readonly kind: "checking"; readonly path: string };
 
+/** The descriptors 0 to 3 are stdin, stdout, stderr and the IPC channel. */
 const FIRST_PIPE_FD = 4;
 /** Matches the out-of-memory messages from V8, C++ and buffer allocation. */
 const OUT_OF_MEMORY = /out of memory|\bOOM\b|bad_alloc|allocation failed|failed to allocate/i;
@@ -75,7 +76,8 @@ export async function checkInChild(
   interruption.reclaimSignals();
   const end = await requestOnlyTask<CheckTask, CheckNote, ExitCode>(child, task, onNote, interruption);
   interruption.releaseSignals();
-  const { code: status, signal } = end.kind === "died" ? end : { code: end.result, signal: null };
+  const status = end.kind === "died" ? end.code : end.result;
+  const signal = end.kind === "died" ? end.signal : null;
 
   if (interruption.cause !== null) return { kind: "finished", code: interruption.cause.code };
   // Treat both signals as running out of memory. SIGKILL usually comes from the kernel's out-of-memory

@@ -8,7 +8,7 @@
 import { resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
-import { type Admission, admitHistory, refuse } from "@gossip-glomers/runner/memory/admit-history";
+import { type Admission, admitHistory, createRefusal } from "@gossip-glomers/runner/memory/admit-history";
 import type { MemoryLimits } from "@gossip-glomers/runner/memory/limits";
 import { isPipe } from "@gossip-glomers/runner/memory/measure-history";
 import { stopGuardingMemory } from "@gossip-glomers/runner/memory/memory-guard";
@@ -24,16 +24,19 @@ export async function checkWithinMemory(
   limits: MemoryLimits,
 ): Promise<ExitCode> {
   const { directory, output } = context;
-  // The guard would end the whole command while this process holds a large pipe's text.
+  // Turn off the memory guard, which would end the whole command while this process holds a large pipe's
+  // text.
   stopGuardingMemory();
   const admissions = await admitHistories(options.paths, directory, limits);
+  // Each time the child runs out of memory, refuse the history that it was checking, and start again.
   for (;;) {
     const refusals = new Map<string, string>();
     const pipes = new Map<string, Buffer[]>();
     for (const [path, admission] of admissions) {
       if (admission.kind === "refused") {
         refusals.set(path, `${displayPath(path, directory)} is too large: ${admission.reason}`);
-        // The child cannot open this process's pipes, and must find the path to report the refusal.
+        // Register a refused pipe as empty. The child cannot open this process's pipes, but must find the
+        // path in order to report the refusal.
         if (isPipe(path)) pipes.set(path, []);
       } else if (admission.chunks !== null) {
         pipes.set(path, admission.chunks);
@@ -50,7 +53,7 @@ export async function checkWithinMemory(
     const outcome = await checkInChild(task, [...pipes.values()], limits, context);
     if (outcome.kind === "finished") return outcome.code;
     const { path, limit } = outcome;
-    const refusal = refuse("checking it used up", limit);
+    const refusal = createRefusal("checking it used up", limit);
     if (path === null || refusals.has(path))
       throw new OptionError(`The input is too large: ${refusal.reason}`);
     admissions.set(path, refusal);

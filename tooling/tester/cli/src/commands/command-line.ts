@@ -13,7 +13,7 @@ import { applyCliName } from "../terminal/detect-cli-name.ts";
 import { type ExitCode, exitCode } from "../terminal/exit-code.ts";
 import { normalizeArguments } from "../terminal/normalize-arguments.ts";
 import {
-  helpHint,
+  getHelpHint,
   readProgramOperands,
   rejectOperands,
   rejectProgramArgs,
@@ -107,7 +107,7 @@ function createRootCommand(context: ProgramContext): Commander {
       getErrHasColors: () => output.colours,
     })
     .configureHelp({ minWidthToWrap: 20 })
-    .showHelpAfterError(helpHint());
+    .showHelpAfterError(getHelpHint());
   program.option(NO_COLOR.flags, NO_COLOR.description);
   return program;
 }

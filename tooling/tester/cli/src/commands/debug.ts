@@ -8,7 +8,7 @@ import { admitRun } from "@gossip-glomers/runner/memory/admit-run";
 import { findLatestRun } from "@gossip-glomers/runner/store/find-runs";
 import { resolveNamedWorkload } from "@gossip-glomers/runner/workload/named-workload";
 import { disk } from "@gossip-glomers/trace/store";
-import { DEBUGGERS, DRIVERS, defaultDebugger, terminalName } from "../debug/debuggers.ts";
+import { chooseDebugger, DEBUGGERS, DRIVERS, findTerminalDevice } from "../debug/debuggers.ts";
 import { writeMinimalInput } from "../debug/minimal-input.ts";
 import { isBlamedByInvariant } from "../debug/recheck.ts";
 import { describeAttempt, describeStopPoints } from "../debug/render.ts";
@@ -77,13 +77,13 @@ Exit codes:
       `\n${describeStopPoints(reproduction, isInvariant)}\nThe cause may also lie in another node.`,
     );
     if (options.dryRun) return exitCode.valid;
-    const terminal = terminalName();
+    const terminal = findTerminalDevice();
     if (terminal === null) {
       output.print("\nA debugger needs a terminal.");
       return exitCode.valid;
     }
 
-    const driver = DRIVERS[options.with ?? defaultDebugger(program.file)];
+    const driver = DRIVERS[options.with ?? chooseDebugger(program.file)];
     await runDebugSession(
       reproduction.target,
       { program, driver, terminal, isPaced: attempt.tries > 1 },

@@ -43,19 +43,18 @@ Exit codes:
   read: ({ values }) => values,
   async run(options, context) {
     const machine = realMachine(getHostEnvironment(context));
-    const isCommand =
-      options.bin !== null && isCommandLine({ kind: "bin", file: options.bin }, context.directory);
-    const command = isCommand ? options.bin : null;
-    const namedPrograms: Subject[] =
-      options.bin === null ? [] : [{ kind: "bin", file: options.bin, args: [] }];
+    const { bin } = options;
+    // The value of `--bin` is either a command line, such as "python3 main.py", or a file.
+    const isCommand = bin !== null && isCommandLine({ kind: "bin", file: bin }, context.directory);
+    const namedPrograms: Subject[] = bin === null ? [] : [{ kind: "bin", file: bin, args: [] }];
     const ownFindings = [
       ...(await examineGlomers(machine)),
       await examineGo(machine),
       await examinePython(context.directory),
       await examineRust(context.directory),
-      ...(options.bin === null ? await examineFolder(context) : []),
-      ...(command === null ? [] : [await examineCommandLine(command, context.directory)]),
-      ...(await examineRuns(machine, command === null ? options.bin : null)),
+      ...(bin === null ? await examineFolder(context) : []),
+      ...(isCommand ? [await examineCommandLine(bin, context.directory)] : []),
+      ...(await examineRuns(machine, isCommand ? null : bin)),
       ...(await examineCopy(namedPrograms, context.directory)),
       // Only warn, because the memory requirement comes from Maelstrom's JVM.
       downgradeToWarning(checkMemory(machine)),

@@ -9,7 +9,8 @@ import {
   type TemplateName,
 } from "@gossip-glomers/programs/templates";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
-import { buildLoopCommand, findFirstPart } from "../challenges/course/next-step.ts";
+import { findFirstPart } from "../challenges/course/course-order.ts";
+import { formatPartCommand } from "../challenges/course/format-step.ts";
 import { namePart, offerTask, renderGoal } from "../challenges/print/render-task.ts";
 import { chooseWorkloadForFolder, parseWorkloadOrChallenge } from "../new/choose-workload.ts";
 import { exercises } from "../new/exercises.ts";
@@ -87,7 +88,7 @@ Exit codes:
         context.output.interactive
           ? "Test the node with this command. The --watch option reruns it after each change:"
           : "Test the node with this command. Add --watch to rerun it after each change:",
-        buildLoopCommand(part, folder, context),
+        formatPartCommand(part, folder, context),
       );
     }
     context.output.print(lines.join("\n"));

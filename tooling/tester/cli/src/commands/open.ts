@@ -28,7 +28,8 @@ export const open = defineCommand({
     const named = await resolveNamedWorkload(workload, directory);
     const page = join(run, PAGE_FILE);
     const admission = await measureRun(run);
-    // The test has already written the page of a large run, which we may not be able to read back.
+    // Keep the stored page of a large run, because we may lack the memory to read the run and render it
+    // again.
     const keepsPage = admission.kind !== "fits" && named === null && existsSync(page) && !isPageOutdated(run);
     if (!keepsPage) await admitRun(run, directory, admission);
     const url = keepsPage ? toBrowserUrl(page) : writePage(run, readJudgedRun(run, disk, named?.workload));

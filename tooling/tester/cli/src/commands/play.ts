@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { PARTS } from "@gossip-glomers/challenges";
 import { OptionError, oneOf, option, readSubject, textOption } from "@gossip-glomers/engine";
 import { getTestArguments, getWorkload } from "@gossip-glomers/runner/parts/part-options";
-import { selectParts } from "../challenges/assign/solutions.ts";
+import { selectParts } from "../challenges/assign/select-parts.ts";
 import { portOption, serveUntilAborted } from "../serve/http.ts";
 import { ProgramRunner } from "../serve/program-runner.ts";
 import { defineCommand } from "../terminal/command.ts";
@@ -58,7 +58,10 @@ export const play = defineCommand({
   },
 });
 
-/** The CLI's build lacks the page until `glomers` has been assembled. */
+/**
+ * @throws {OptionError} if the page is missing. Only the build of the `glomers` package adds it to the
+ * bundle.
+ */
 function readPlaygroundPage(installDirectory: string): Buffer<ArrayBuffer> {
   const path = join(installDirectory, "playground.html.br");
   if (existsSync(path)) return readFileSync(path);

@@ -45,7 +45,10 @@ export async function runAndReport(
   }
 }
 
-/** Runs a command that writes its own results, if any. Its file must still say why the command had none. */
+/**
+ * Runs a command without a `ResultReporter`. `maelstrom challenges --json` writes its own result file, so if
+ * that command ends early, we record the reason in the file.
+ */
 async function runWithoutReporter(args: readonly string[], context: Context): Promise<ExitCode> {
   const file = findRowsFilePath(context.argv);
   function recordReason(reason: string): void {

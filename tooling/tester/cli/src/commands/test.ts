@@ -38,7 +38,7 @@ import { seconds } from "@gossip-glomers/simulator";
 import { createEventLogger } from "../print/event-logger.ts";
 import { printRun } from "../print/print-run.ts";
 import { announceFailure, createProgressObserver, SEEKING_CAUSE, SHRINKING } from "../print/progress.ts";
-import { searchProgress } from "../print/search-progress.ts";
+import { createSearchMonitor } from "../print/search-progress.ts";
 import { announceProgram, toResultProgram } from "../program/describe-program.ts";
 import { nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
 import { withProjectWorkload } from "../program/project-defaults.ts";
@@ -83,7 +83,7 @@ Exit codes:
   0 valid   1 invalid   2 unknown   254 bad arguments   255 the test crashed, or a node exited`,
   async read(line): Promise<TestCommandOptions> {
     const { reader, operands, programArgs, directory, readFile } = line;
-    // The other options are validated against the workload, so its file is loaded first.
+    // Load a workload file first, because the other options are validated against the workload.
     const reference = clusterOptions.workload.read(reader, {});
     const loadedWorkload = isWorkloadFile(reference)
       ? await resolveWorkload(reference, directory)
@@ -94,6 +94,7 @@ Exit codes:
       line,
     );
     const { subject } = program;
+    // Parse the options as if the user had named the chosen program on the command line.
     const raw = {
       ...line.raw,
       [subject.kind]: subject.file,
@@ -128,29 +129,35 @@ export const test = withProjectWorkload(command);
 
 /** Runs `--test-count` seeds, and stops at the first that is not valid. */
 async function testSeeds(
-  { loadedWorkload, program, verbose, ...given }: TestCommandOptions,
+  { loadedWorkload, program, verbose, ...parsedOptions }: TestCommandOptions,
   context: Context,
 ): Promise<ExitCode> {
   const { output, interruption, directory } = context;
   const advise = (falseStart: FalseStart | null): readonly string[] =>
-    adviseOnFalseStart(program, falseStart, { workload: given.workload, part: null }, context, context);
+    adviseOnFalseStart(
+      program,
+      falseStart,
+      { workload: parsedOptions.workload, part: null },
+      context,
+      context,
+    );
   // Do not announce a program that the user has just typed. The report's last line names it anyway.
-  if (program.origin === "named" && given.subject.build === undefined)
-    context.results?.setProgram(toResultProgram(given.subject, program.origin));
+  if (program.origin === "named" && parsedOptions.subject.build === undefined)
+    context.results?.setProgram(toResultProgram(parsedOptions.subject, program.origin));
   else announceProgram(program, context);
-  const invariants = await loadInvariants(given.invariantsFile, directory);
+  const invariants = await loadInvariants(parsedOptions.invariantsFile, directory);
   function addAdvice(error: unknown): never {
     if (!(error instanceof OptionError)) throw error;
     throw new OptionError(
       [error.message, ...advise(needsRealTime(error) ? "needs real time" : null)].join("\n"),
     );
   }
-  // `test` records no passes, so it names no store for them.
-  const resolving = buildWithProgress(program, null, context);
+  // Pass no store, because only `challenges` records passes.
+  const building = buildWithProgress(program, null, context);
   // Do not suggest another program if the build fails, because that is an error in the user's code.
   const hasBuild = toProcess(program.subject, directory).build !== undefined;
-  const built = await (hasBuild ? resolving : resolving.catch(addAdvice));
-  const options = { ...given, subject: built.subject };
+  const built = await (hasBuild ? building : building.catch(addAdvice));
+  const options = { ...parsedOptions, subject: built.subject };
   const subject = await built.load().catch(addAdvice);
   assertOptionsTakeEffect(options, isPreemptible(subject));
   const workload = selectWorkload(options.workload, loadedWorkload);
@@ -182,7 +189,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   const root = resolve(directory, options.store);
   const argv = withoutOptions(context.argv, [verboseOption]);
   function announceShrinking(found: CompletedRun): void {
-    // A pipe already has its line of progress.
+    // Announce this only in a terminal. A pipe has already received a progress line about the failure.
     if (output.interactive) announceFailure(found.outcome, SHRINKING, output);
   }
   const timeLimit = hasOperations(options.script) ? null : seconds(options.timeLimitSeconds);
@@ -198,7 +205,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
       // Skip judging if this watch round was cancelled.
       if (watch !== undefined) interruption.signal.throwIfAborted();
       interruption.releaseSignals();
-      return searchProgress(output);
+      return createSearchMonitor(output);
     },
     onVerdict(judged: CompletedRun) {
       // From here on, Ctrl-C stops only the reruns, so that the verdict is still stored and reported.
@@ -222,6 +229,10 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   return run.outcome;
 }
 
+/**
+ * Returns a note on the other clock: a caveat after a run in virtual time, or an offer of virtual time after
+ * a failure in real time.
+ */
 async function chooseTimeNote(
   { subject, options, outcome }: CompletedRun,
   isBrief: boolean,

@@ -24,7 +24,7 @@ export const DEBUGGERS = ["pdb", "node", "gdb", "lldb", "dlv", "attach"] as cons
 export type DebuggerName = (typeof DEBUGGERS)[number];
 
 /** Chooses a debugger from the program's shebang. If `file` is itself a Python interpreter, chooses pdb. */
-export function defaultDebugger(file: string): DebuggerName {
+export function chooseDebugger(file: string): DebuggerName {
   if (/^python[\d.]*$/.test(basename(file))) return "pdb";
   const [firstLine = ""] = readFileSync(file, "latin1").slice(0, 256).split("\n");
   if (!firstLine.startsWith("#!")) return "attach";
@@ -33,7 +33,7 @@ export function defaultDebugger(file: string): DebuggerName {
 }
 
 /** Returns the path of the terminal's device, which another process can open, or null without a terminal. */
-export function terminalName(): string | null {
+export function findTerminalDevice(): string | null {
   const { status, stdout } = spawnSync("tty", { encoding: "utf8", stdio: ["inherit", "pipe", "ignore"] });
   return status === 0 ? stdout.trim() : null;
 }
@@ -82,9 +82,9 @@ export const DRIVERS: { readonly [name in DebuggerName]: DebuggerDriver } = {
       await stopNode(target);
     },
   },
-  gdb: nativeDriver("gdb", "-p"),
-  lldb: nativeDriver("lldb", "-p"),
-  dlv: nativeDriver("dlv", "attach"),
+  gdb: createNativeDriver("gdb", "-p"),
+  lldb: createNativeDriver("lldb", "-p"),
+  dlv: createNativeDriver("dlv", "attach"),
   attach: {
     async attach(target) {
       const pid = findNodePid(target.pid);
@@ -105,7 +105,7 @@ export const DRIVERS: { readonly [name in DebuggerName]: DebuggerDriver } = {
  * @param home - the root of this package
  * @param folder - the folder to which the hooks write
  */
-export function environmentWithHooks(
+export function addDebuggerHooks(
   home: string,
   folder: string,
   terminal: string,
@@ -158,7 +158,7 @@ async function stopWhenIdle(target: DebugTarget): Promise<void> {
   await stopByHook(target);
 }
 
-function nativeDriver(command: string, flag: string): DebuggerDriver {
+function createNativeDriver(command: string, flag: string): DebuggerDriver {
   return {
     async attach({ pid: leader, signal }) {
       const pid = findNodePid(leader);
@@ -190,16 +190,20 @@ async function waitForEnter({ output, signal }: DebugTarget): Promise<void> {
  * the node as its child.
  */
 function findNodePid(pid: number): number {
-  const processes = ps("-eo", "pid=,pgid=").map((line) => line.trim().split(/\s+/).map(Number));
-  return Math.max(pid, ...processes.flatMap(([member = 0, leader]) => (leader === pid ? [member] : [])));
+  let highest = pid;
+  for (const line of runPs("-eo", "pid=,pgid=")) {
+    const [member = 0, leader] = line.trim().split(/\s+/).map(Number);
+    if (leader === pid) highest = Math.max(highest, member);
+  }
+  return highest;
 }
 
 /** In `ps`, a traced process has the state `t` on Linux and the flag `X` on macOS. */
 function isTraced(pid: number): boolean {
-  return ps("-o", "stat=", "-p", String(pid)).some((state) => /^t|X/.test(state));
+  return runPs("-o", "stat=", "-p", String(pid)).some((state) => /^t|X/.test(state));
 }
 
-function ps(...args: readonly string[]): readonly string[] {
+function runPs(...args: readonly string[]): readonly string[] {
   try {
     return execFileSync("ps", args, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] }).split("\n");
   } catch {

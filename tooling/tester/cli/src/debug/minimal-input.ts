@@ -27,7 +27,7 @@ import { repeatsMistake } from "./recheck.ts";
 import { formatOutput } from "./render.ts";
 import { replay } from "./replay.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
-import { recordedArguments, requireWorkload } from "./stored-run.ts";
+import { getRecordedArguments, requireWorkload } from "./stored-run.ts";
 
 const SEARCH_BUDGET_MS = 60_000;
 
@@ -50,7 +50,7 @@ export async function writeMinimalInput(
     return exitCode.failed;
   }
   const { signal } = interruption;
-  const [testArguments] = recordedArguments(checked);
+  const [testArguments] = getRecordedArguments(checked);
   const readFile = (path: string): string => readFileSync(resolve(directory, path), "utf8");
   const workload = requireWorkload(checked);
   const options = parseTestArguments(testArguments, program.args, readFile, workload);
@@ -82,7 +82,7 @@ export async function writeMinimalInput(
   const file = join(checked.directory, "wrong.jsonl");
   const text = requests.map(({ message }) => printReceivedLine(message)).join("\n");
   writeFileSync(file, `${text}\n`);
-  const command = formatCommand(program, [...argv, ...recordedArguments(checked).flat()]);
+  const command = formatCommand(program, [...argv, ...getRecordedArguments(checked).flat()]);
   output.print(
     `${node} still fails with these ${requests.length} lines:\n\n${text}\n\n` +
       `It prints\n  ${formatOutput(node, minimal.wrongOutput)}\n` +
@@ -106,32 +106,30 @@ async function findMinimalFailure(
   const singleNode = withReliableNetwork(withLatency({ ...options, nodes: [node] }, 0));
   const operations = requests.map((request, index) => ({ ...request, at: index * REQUEST_INTERVAL_NS }));
   const start = { ...withScript(singleNode, { faults: [], operations }), recoverySeconds: 0 };
-  const findSame = (outcome: RunOutcome): Finding | undefined =>
+  const findSameDiagnosis = (outcome: RunOutcome): Finding | undefined =>
     outcome.kind === "judged"
       ? outcome.judged.findings.find((found) => hasSameDiagnosis(diagnosis, found))
       : undefined;
 
   // The final reads are skipped at first, and included only if the failure needs them.
   for (const endsEarly of [true, false]) {
-    const trials = new Trials(
-      (outcome) => findSame(outcome) !== undefined,
-      test,
-      { ms: SEARCH_BUDGET_MS },
-      {
-        signal,
-        endsEarly,
-      },
-    );
+    const showsFailure = (outcome: RunOutcome): boolean => findSameDiagnosis(outcome) !== undefined;
+    const trials = new Trials(showsFailure, test, { ms: SEARCH_BUDGET_MS }, { signal, endsEarly });
     const failing = await trials.tryCandidate({ options: start, seed });
     if (failing === null) continue;
     const { outcome } = await removeOperations(failing, trials);
-    const finding = findSame(outcome);
+    const finding = findSameDiagnosis(outcome);
     return finding === undefined ? null : findReplayTarget(node, outcome.events, [finding]);
   }
   return null;
 }
 
-/** Hides the variables that the given words refer to, because the executable contains their values. */
+/**
+ * Formats the command that starts the program. The executable contains the values of secret variables, so we
+ * turn those back into references.
+ *
+ * @param words - the command lines that may refer to such variables
+ */
 function formatCommand({ file, args, env = {} }: Executable, words: readonly string[]): string {
   const secrets = Object.entries(process.env)
     .map(([name, value = ""]) => ({ name, value }))

@@ -55,10 +55,10 @@ export async function recheckReplay(
   // Rechecking needs a finding that blames this node and follows from the trace alone. (Some findings come
   // only from Maelstrom's log.) Without such a finding, just compare the outputs.
   const kind = findFindingFor(node, checked.findings, nodes)?.kind;
-  if (kind === undefined || findingsOfKind(kind, checked.run, checked).length === 0) return exactRepeat;
+  if (kind === undefined || listFindingsOfKind(kind, checked.run, checked).length === 0) return exactRepeat;
 
   const spliced = await buildSplicedTrace(node, checked, replayed, peers);
-  const finding = findFindingFor(node, findingsOfKind(kind, runOfEvents(spliced), checked), nodes);
+  const finding = findFindingFor(node, listFindingsOfKind(kind, runOfEvents(spliced), checked), nodes);
   if (finding === null) return null;
 
   // Ignore the new mistake if it is outside the replayed part of the run. Each transcript begins at an
@@ -75,7 +75,7 @@ export function isBlamedByInvariant(node: string, checked: CheckedRun): boolean 
   return finding?.kind === "broken-invariant";
 }
 
-function findingsOfKind(kind: Finding["kind"], run: Run, checked: CheckedRun): readonly Finding[] {
+function listFindingsOfKind(kind: Finding["kind"], run: Run, checked: CheckedRun): readonly Finding[] {
   return judgeRun(run, requireWorkload(checked), checked.config).findings.filter(
     (finding) => finding.kind === kind,
   );

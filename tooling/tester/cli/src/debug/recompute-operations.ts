@@ -27,7 +27,7 @@ interface ReplayedNode {
   readonly workload: Workload;
 }
 
-/** A node's replies, by the `requestKey` of their requests. */
+/** A node's replies, by the `getRequestKey` of their requests. */
 type Replies = ReadonlyMap<string, SendEvent>;
 
 /**
@@ -52,15 +52,16 @@ export async function recomputeOperations(
     const { op, reply: _recordedReplyId, ...eventFields } = event;
     const invocation = lastOpByProcess.get(op.process);
     lastOpByProcess.set(op.process, op);
+    // Skip every event except the completion of a request that was replayed, and whose reply has changed.
     const requestIndex = event.request === undefined ? undefined : requestIndexById.get(event.request);
     if (requestIndex === undefined) continue;
     const request = requests[requestIndex];
     if (invocation?.type !== "invoke" || request === undefined) continue;
-    const reply = replies.get(requestKey(request));
-    if (printBody(reply) === printBody(recordedReplies.get(requestKey(request)))) continue;
+    const reply = replies.get(getRequestKey(request));
+    if (printBody(reply) === printBody(recordedReplies.get(getRequestKey(request)))) continue;
 
     const outcome = await workload
-      .client(replayConnection(node, clientRequestsFrom(requests, requestIndex), replies))
+      .client(createReplayConnection(node, iterateClientRequests(requests, requestIndex), replies))
       .invoke({ ...invocation, thread: 0 })
       .catch((error: unknown) => classifyError(error, op.f, workload.errors));
     const { error: _recordedError, exception: _recordedException, ...opFields } = op;
@@ -77,7 +78,7 @@ export async function recomputeOperations(
  * Creates a fake connection. Each call takes the client's next recorded request, and returns the reply that
  * the node gave in the replay.
  */
-function replayConnection(
+function createReplayConnection(
   node: string,
   requests: Iterator<SendEvent, undefined>,
   replies: Replies,
@@ -91,7 +92,7 @@ function replayConnection(
       // a non-empty poll. If the original poll was empty, no commit was recorded.
       if (request === undefined || readField(request, "type") !== definition.type)
         return parseReply(node, definition, payload, { type: definition.replyType, in_reply_to: 0 });
-      const body = replies.get(requestKey(request))?.body;
+      const body = replies.get(getRequestKey(request))?.body;
       if (!isExactRecord(body)) throw new RpcTimeout(node, request.body, seconds(5));
       return parseReply(node, definition, payload, body);
     },
@@ -99,7 +100,10 @@ function replayConnection(
 }
 
 /** Yields the request at `start`, and the later requests of the same client. */
-function* clientRequestsFrom(requests: readonly SendEvent[], start: number): Generator<SendEvent, undefined> {
+function* iterateClientRequests(
+  requests: readonly SendEvent[],
+  start: number,
+): Generator<SendEvent, undefined> {
   const client = requests[start]?.src;
   for (let index = start; index < requests.length; index += 1) {
     const request = requests[index];
@@ -117,7 +121,7 @@ function indexReplies(node: string, events: readonly TraceEvent[]): Replies {
   return replies;
 }
 
-function requestKey(request: SendEvent): string {
+function getRequestKey(request: SendEvent): string {
   return `${request.src} ${readField(request, "msg_id")}`;
 }
 

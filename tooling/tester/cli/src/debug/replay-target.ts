@@ -38,7 +38,7 @@ export interface ReplayTarget {
 type Position = number;
 
 /** Extends the target's transcript to the node's next restart, or else to the end of the run. */
-export function fullTranscript(
+export function extendTranscript(
   { node, transcript }: ReplayTarget,
   events: readonly TraceEvent[],
 ): readonly TranscriptLine[] {

@@ -11,7 +11,7 @@ import type { Context } from "../terminal/context.ts";
 import type { MockPeers } from "./mock-peers.ts";
 import { type Reproduction, recheckReplay } from "./recheck.ts";
 import { replay } from "./replay.ts";
-import { fullTranscript, type ReplayTarget } from "./replay-target.ts";
+import { extendTranscript, type ReplayTarget } from "./replay-target.ts";
 
 /** A race between threads usually recurs within this many tries. */
 const MAX_TRIES = 6;
@@ -34,7 +34,7 @@ export async function reproduceMistake(
   program: Executable,
   { output, interruption: { signal } }: Context,
 ): Promise<ReproductionAttempt> {
-  const transcript = fullTranscript(target, checked.run.events);
+  const transcript = extendTranscript(target, checked.run.events);
   const start = performance.now();
   const tryReplay = async (isPaced: boolean): Promise<Omit<ReproductionAttempt, "tries">> => {
     const peers = await replay(target.node, transcript, program, { signal, isPaced });

@@ -1,10 +1,11 @@
+/** The interactive phase of `glomers debug`, in which the user steps through the replayed node. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Executable } from "@gossip-glomers/host/build/executable";
 import { quoteLine } from "@gossip-glomers/report/terminal";
 import type { Context } from "../terminal/context.ts";
-import { type DebuggerDriver, type DebugTarget, environmentWithHooks } from "./debuggers.ts";
+import { addDebuggerHooks, type DebuggerDriver, type DebugTarget } from "./debuggers.ts";
 import { replay } from "./replay.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
@@ -44,7 +45,7 @@ export async function runDebugSession(
 
   const hookedProgram = {
     ...program,
-    env: environmentWithHooks(installDirectory, folder, terminal, program.env),
+    env: addDebuggerHooks(installDirectory, folder, terminal, program.env),
   };
   try {
     await replay(node, transcript, hookedProgram, {

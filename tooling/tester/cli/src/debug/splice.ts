@@ -1,3 +1,4 @@
+/** Merges a node's replayed outputs into the recorded trace, so that the checkers can judge them. */
 import {
   isExactRecord,
   type Nanoseconds,

@@ -71,12 +71,12 @@ function toInput(message: SendEvent, at: Nanoseconds): Input {
  * may be the mistake that we want to reproduce.
  */
 export function toOutput(event: TraceEvent, node: string): Output | null {
-  if (event.kind === "send" && senderOf(event) === node) return messageOutput(event);
-  if (event.kind === "fault" && event.node === node) return faultOutput(event.fault, event.at);
+  if (event.kind === "send" && senderOf(event) === node) return toMessageOutput(event);
+  if (event.kind === "fault" && event.node === node) return toFaultOutput(event.fault, event.at);
   return null;
 }
 
-function messageOutput({
+function toMessageOutput({
   at,
   id,
   dest,
@@ -102,11 +102,11 @@ function messageOutput({
   };
 }
 
-function faultOutput(fault: NodeFault, at: Nanoseconds): Output | null {
+function toFaultOutput(fault: NodeFault, at: Nanoseconds): Output | null {
   if (fault.fault === "late-reply") {
     const message = readExactJson(fault.line);
     if (!isExactRecord(message)) return null;
-    return messageOutput({ at, id: null, dest: String(message.dest), body: message.body ?? null });
+    return toMessageOutput({ at, id: null, dest: String(message.dest), body: message.body ?? null });
   }
   const common = {
     kind: "output",
@@ -131,20 +131,22 @@ function faultOutput(fault: NodeFault, at: Nanoseconds): Output | null {
  * are often sets (Go randomises map iteration). Nested lists keep their order, as in `[offset, message]`.
  */
 function normalizeBody(body: ExactJson): string {
-  if (!isExactRecord(body)) return canonicalJson(body);
+  if (!isExactRecord(body)) return toCanonicalJson(body);
   const fields = Object.entries(body).flatMap(([name, value]) => {
     if (name === "msg_id") return [];
-    const text = isExactList(value) ? `[${value.map(canonicalJson).sort().join(",")}]` : canonicalJson(value);
+    const text = isExactList(value)
+      ? `[${value.map(toCanonicalJson).sort().join(",")}]`
+      : toCanonicalJson(value);
     return [`${JSON.stringify(name)}:${text}`];
   });
   return `{${fields.sort().join(",")}}`;
 }
 
-function canonicalJson(value: ExactJson): string {
-  if (isExactList(value)) return `[${value.map(canonicalJson).join(",")}]`;
+function toCanonicalJson(value: ExactJson): string {
+  if (isExactList(value)) return `[${value.map(toCanonicalJson).join(",")}]`;
   if (!isExactRecord(value)) return printExactJson(value);
   const fields = Object.entries(value).map(
-    ([name, field]) => `${JSON.stringify(name)}:${canonicalJson(field)}`,
+    ([name, field]) => `${JSON.stringify(name)}:${toCanonicalJson(field)}`,
   );
   return `{${fields.sort().join(",")}}`;
 }

@@ -1,4 +1,7 @@
-/** Reports what the copy of the user's folder would omit, as the commands that run a program do. */
+/**
+ * Nodes run in a copy of the user's folder, and that copy may omit files. This check warns about such
+ * omissions, as the commands that run a program do.
+ */
 import { OptionError, type Subject } from "@gossip-glomers/engine";
 import type { CopyPlan } from "@gossip-glomers/host/build/executable";
 import { type Finding, warning } from "@gossip-glomers/maelstrom";
@@ -32,7 +35,7 @@ async function findPlan(subject: Subject, directory: string): Promise<CopyPlan |
   return isScript ? planModuleCopy(directory, path) : undefined;
 }
 
-/** Another check reports a program that cannot start. */
+/** Ignores a program that cannot start, because another check reports it. */
 function ignoreInvalidProgram(error: unknown): undefined {
   if (!(error instanceof OptionError)) throw error;
 }

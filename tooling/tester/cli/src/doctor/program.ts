@@ -9,7 +9,7 @@ import { Folder } from "@gossip-glomers/programs/find/folder";
 import { resolveExecutable } from "@gossip-glomers/programs/resolve-executable";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { chooseForParts, listAssignments, listOpenQuestions } from "../challenges/assign/assign-programs.ts";
-import { isInWorkspace } from "../challenges/assign/solutions.ts";
+import { isInWorkspace } from "../challenges/assign/workspace.ts";
 import { describeProgram } from "../program/describe-program.ts";
 import type { Context } from "../terminal/context.ts";
 import { examineCopy } from "./copy.ts";

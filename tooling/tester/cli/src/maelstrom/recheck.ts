@@ -40,12 +40,13 @@ export function recheck(folder: string, settings: CheckSettings): Recheck {
     const run = checkRun(folder, settings, disk);
     return { kind: "checked", folder, run, crash: run.crash };
   } catch (error) {
-    if (error instanceof StoreError || error instanceof OptionError) return unchecked(folder, error.message);
+    if (error instanceof StoreError || error instanceof OptionError)
+      return createUncheckedFolder(folder, error.message);
     throw error;
   }
 }
 
-function unchecked(folder: string, reason: string): UncheckedFolder {
+function createUncheckedFolder(folder: string, reason: string): UncheckedFolder {
   return { kind: "unchecked", folder, reason, crash: readRunLog(folder, disk)?.crash ?? null };
 }
 

@@ -1,4 +1,4 @@
-/** Runs one challenge on Maelstrom, and grades it by Maelstrom's verdict and figures. */
+/** Runs one part on Maelstrom, and grades it by Maelstrom's verdict and figures. */
 
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -31,7 +31,7 @@ import {
   type PartResult,
 } from "../challenges/part-result.ts";
 import type { PartSlot } from "../challenges/run/schedule-parts.ts";
-import { describeShortfall, keepUnrepeated } from "../challenges/run/unrepeated-failures.ts";
+import { describeShortfall, warnOfUnrepeatedFailures } from "../challenges/run/unrepeated-failures.ts";
 import { addWarning } from "../challenges/run/warnings.ts";
 import type { Context } from "../terminal/context.ts";
 import { listRunWarnings, type Recheck, recheck, renderRecheck } from "./recheck.ts";
@@ -55,7 +55,7 @@ interface MaelstromAttempt extends Attempt {
   readonly store: string;
 }
 
-/** @param root - the absolute path of the folder that gets a subfolder for each challenge */
+/** @param root - the absolute path of the folder that gets a subfolder for each part */
 export async function runPartOnMaelstrom(
   { part, file, args }: MaelstromTask,
   root: string,
@@ -73,7 +73,7 @@ export async function runPartOnMaelstrom(
       line: { flags: [...getTestArguments(part), "--bin", file], rest: args },
       bin: file,
       directory,
-      // Each challenge has its own store, or parallel runs would overwrite each other's `latest` link.
+      // Each part has its own store, or parallel runs would overwrite each other's `latest` link.
       store: join(folder, "store"),
       outputFile,
       env: context.env,
@@ -136,9 +136,12 @@ function warnOfEarlierFailures(part: Part, { counted, replaced }: Settlement<Mae
     ...describeShortfall(part, failed.evidence),
     run: failed.evidence.run,
     cause,
-    keep: () => failed.store,
+    save: () => failed.store,
   }));
-  return keepUnrepeated(failures, counted.facts.hasFailed ? describeShortfall(part, counted.evidence) : null);
+  return warnOfUnrepeatedFailures(
+    failures,
+    counted.facts.hasFailed ? describeShortfall(part, counted.evidence) : null,
+  );
 }
 
 function describeAttempt(

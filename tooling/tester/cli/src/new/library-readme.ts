@@ -7,7 +7,8 @@ import { buildMaelstromCommand, LIBRARY_BUILD_OUTPUT, NPM_BUILD_COMMAND } from "
 const OPTIONS_WITHOUT_CHALLENGE = "--node-count 1 --concurrency 2n --rate 100 --time-limit 10";
 
 /**
- * The commands run the built file, because Node accepts less TypeScript than the type check and `--module` do.
+ * Renders the section on testing in real time. Its commands run the built file, because Node cannot run all
+ * the TypeScript syntax that the type check and `--module` accept.
  *
  * @param realTimeCommand - the `glomers test` command for the built file
  */

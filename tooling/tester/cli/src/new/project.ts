@@ -53,71 +53,107 @@ export function planProject(
   name: TemplateName,
   workload: WorkloadName,
   folder: string,
-  cliNames: { readonly here: string; readonly inFolder: string },
+  cliNames: CliNames,
   isEmpty = false,
 ): Project {
   const language = getTemplate(name);
+  // If the user writes the handlers, include the unit test only for Go. The Go test accepts any correct node.
+  // Other languages' tests expect the template's exact ids and offsets.
+  const hasUnitTest = language.unitTestCommand !== null && (!isEmpty || name === "go");
+  const request = { name, language, workload, cliNames, isEmpty, hasUnitTest };
+  const commands = planCommands(request, folder);
+
+  const files = planSourceFiles(request);
+  files.set("README.md", planReadme(request, commands));
+  const folders = new Map<string, string>();
+  if (name === "library") {
+    for (const parent of PACKAGE_FOLDERS) {
+      folders.set(parent, "library/vendor");
+      for (const library of LIBRARY_PACKAGES)
+        files.set(`${parent}/${library}/package.json`, [{ template: `library/${library}.json` }]);
+    }
+    // The lockfile starts empty. Without one, npm would derive it from the copies in `node_modules`, and not
+    // record that they come from `vendor`. In a clone, npm would then look for them in the registry.
+    files.set("package-lock.json", [{ template: "library/package-lock.json" }]);
+  }
+  return { files, folders, ...commands };
+}
+
+interface CliNames {
+  readonly here: string;
+  readonly inFolder: string;
+}
+
+interface ProjectRequest {
+  readonly name: TemplateName;
+  readonly language: Language;
+  readonly workload: WorkloadName;
+  readonly cliNames: CliNames;
+  readonly isEmpty: boolean;
+  readonly hasUnitTest: boolean;
+}
+
+type Commands = Omit<Project, "files" | "folders">;
+
+/** The library's first command uses `--module`, which needs no installation and accepts all of TypeScript. */
+function startsInVirtualTime({ name, language }: ProjectRequest): boolean {
+  return name === "library" && language.module !== null;
+}
+
+function planCommands(request: ProjectRequest, folder: string): Commands {
+  const { name, language, workload, cliNames, isEmpty } = request;
   const part = PARTS.find((part) => getOfficialOptions(part).workload === workload);
   const options = getTestOptions(workload, isEmpty);
   const folderWithSlash = folder.replace(/\/*$/, "/");
   const buildTestCommand = (flag: string, file: string): string =>
     `${cliNames.here} test -w ${workload} ${flag} ${shellQuote(folderWithSlash + file)} ${options}`;
-  const { buildCommand } = language;
-  const buildPrefix =
-    buildCommand === null ? "" : `(cd ${shellQuote(folderWithSlash)} && ${buildCommand}) && `;
-  const binCommand = buildPrefix + buildTestCommand("--bin", language.program);
-  const moduleCommand = language.module === null ? null : buildTestCommand("--module", language.module);
-  // The library's first command uses `--module`, which needs no installation and accepts all of TypeScript.
-  const startsInVirtualTime = name === "library" && moduleCommand !== null;
-  const testCommand = startsInVirtualTime ? moduleCommand : binCommand;
-  const virtualTestCommand = startsInVirtualTime ? null : moduleCommand;
+
+  const challengeCommand = part === undefined ? null : `${cliNames.inFolder} challenges ${part.id} --watch`;
   const program = { file: folderWithSlash, args: [] };
   const sweepOffers =
     name === "go" || name === "rust"
       ? listSweepOffers(chooseSweptTest(workload, options, part), program, cliNames.here)
       : [];
-  const challengeCommand = part === undefined ? null : `${cliNames.inFolder} challenges ${part.id} --watch`;
+  const moduleCommand = language.module === null ? null : buildTestCommand("--module", language.module);
+  if (moduleCommand !== null && startsInVirtualTime(request))
+    return { testCommand: moduleCommand, challengeCommand, virtualTestCommand: null, sweepOffers };
 
-  const files = new Map<string, readonly FilePart[]>();
+  const { buildCommand } = language;
+  const buildPrefix =
+    buildCommand === null ? "" : `(cd ${shellQuote(folderWithSlash)} && ${buildCommand}) && `;
+  const testCommand = buildPrefix + buildTestCommand("--bin", language.program);
+  return { testCommand, challengeCommand, virtualTestCommand: moduleCommand, sweepOffers };
+}
+
+/** Plans the node, its library and its unit test. */
+function planSourceFiles(request: ProjectRequest): Map<string, readonly FilePart[]> {
+  const { name, language, workload, isEmpty, hasUnitTest } = request;
   const nodeName = workload === "g-counter" || workload === "pn-counter" ? "counter" : workload;
   const solvedNode = { template: `${name}/${language.templatePath(nodeName)}` };
   const nodeParts: FilePart[] = [isEmpty ? { text: renderEmptyNode(name, workload) } : solvedNode];
   const service = SERVICE_OF_WORKLOAD[workload];
   if (service !== undefined) nodeParts.push({ text: renderServiceComment(service, language.commentMarker) });
-  files.set(language.source, nodeParts);
-  // If the user writes the handlers, include the unit test only for Go. The Go test accepts any correct node.
-  // Other languages' tests expect the template's exact ids and offsets.
-  const hasUnitTest = language.unitTestCommand !== null && (!isEmpty || name === "go");
+
+  const files = new Map<string, readonly FilePart[]>([[language.source, nodeParts]]);
   for (const file of language.supportFiles) {
     if (!hasUnitTest && file.includes("test")) continue;
     // npm does not publish files named .gitignore or .npmrc, so their templates have no leading dot.
     files.set(file, [{ template: `${name}/${file.replace(/^\./, "")}` }]);
   }
   if (hasUnitTest) files.set("conversation.json", [{ template: `conversations/${workload}.json` }]);
-  const commands = { testCommand, challengeCommand, virtualTestCommand, sweepOffers };
-  const opening = {
-    text: renderReadme(language, workload, commands, { isEmpty, hasUnitTest, startsInVirtualTime }),
-  };
+  if (name === "library") files.set("server.test.ts", [{ text: renderUnitTest(workload, isEmpty) }]);
+  return files;
+}
+
+function planReadme(request: ProjectRequest, commands: Commands): readonly FilePart[] {
+  const { name, workload, cliNames, isEmpty } = request;
+  const opening = { text: renderReadme(request, commands) };
   const guide = { template: `${name}/guide.md` };
-  if (name === "library") {
-    const realTimeCommand = `${cliNames.inFolder} test -w ${workload} --bin ${LIBRARY_BUILD_OUTPUT} ${options}`;
-    const processSection = { text: renderProcessSection(workload, realTimeCommand) };
-    files.set("server.test.ts", [{ text: renderUnitTest(workload, isEmpty) }]);
-    files.set("README.md", [opening, processSection, guide, { text: renderTestSection(workload, options) }]);
-  } else {
-    files.set("README.md", [opening, guide]);
-  }
-  const folders = new Map<string, string>();
-  for (const parent of name === "library" ? PACKAGE_FOLDERS : []) {
-    folders.set(parent, "library/vendor");
-    for (const library of LIBRARY_PACKAGES) {
-      files.set(`${parent}/${library}/package.json`, [{ template: `library/${library}.json` }]);
-    }
-  }
-  // The lockfile starts empty. Without one, npm would derive it from the copies in `node_modules`, and not
-  // record that they come from `vendor`. In a clone, npm would then look for them in the registry.
-  if (name === "library") files.set("package-lock.json", [{ template: "library/package-lock.json" }]);
-  return { files, folders, ...commands };
+  if (name !== "library") return [opening, guide];
+  const options = getTestOptions(workload, isEmpty);
+  const realTimeCommand = `${cliNames.inFolder} test -w ${workload} --bin ${LIBRARY_BUILD_OUTPUT} ${options}`;
+  const processSection = { text: renderProcessSection(workload, realTimeCommand) };
+  return [opening, processSection, guide, { text: renderTestSection(workload, options) }];
 }
 
 /** Returns the challenge's first part, or the README's test if no challenge uses the workload. */
@@ -146,18 +182,11 @@ function explainOptions(options: string, isVirtualTime: boolean): string {
   return sentences.join(" ");
 }
 
-interface ReadmeFacts {
-  readonly isEmpty: boolean;
-  readonly hasUnitTest: boolean;
-  readonly startsInVirtualTime: boolean;
-}
-
 function renderReadme(
-  language: Language,
-  workload: WorkloadName,
-  { testCommand, challengeCommand, virtualTestCommand, sweepOffers }: Omit<Project, "files" | "folders">,
-  { isEmpty, hasUnitTest, startsInVirtualTime }: ReadmeFacts,
+  request: ProjectRequest,
+  { testCommand, challengeCommand, virtualTestCommand, sweepOffers }: Commands,
 ): string {
+  const { language, workload, isEmpty, hasUnitTest } = request;
   const unitTest = hasUnitTest
     ? ` In this folder, \`${language.unitTestCommand}\` runs the node's first test.`
     : "";
@@ -182,7 +211,7 @@ function renderReadme(
 
     ${testCommand}
 
-${explainOptions(getTestOptions(workload, isEmpty), startsInVirtualTime)} Add \`--watch\` to test again after each ${trigger}.${unitTest}
+${explainOptions(getTestOptions(workload, isEmpty), startsInVirtualTime(request))} Add \`--watch\` to test again after each ${trigger}.${unitTest}
 
 ${virtualTime}${sweep}${next}
 

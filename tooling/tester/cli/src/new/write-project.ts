@@ -1,3 +1,4 @@
+/** Creates the folder that `project.ts` has planned. */
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";

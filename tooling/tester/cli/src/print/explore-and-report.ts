@@ -9,16 +9,21 @@ import {
   type TestOptions,
   type Workload,
 } from "@gossip-glomers/engine";
+import type { ResolvedModule } from "@gossip-glomers/host/runtime";
 import type { Program } from "@gossip-glomers/programs/program";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { explainFailure } from "@gossip-glomers/runner/explain/explain-failure";
 import { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
 import { adviseLateStart } from "@gossip-glomers/runner/explore/late-start";
 import { replayAsScript } from "@gossip-glomers/runner/explore/replay-as-script";
-import { storeRun } from "@gossip-glomers/runner/run/run-and-store";
+import { type StoreConfig, storeRun } from "@gossip-glomers/runner/run/run-and-store";
 import { exploreInWorker } from "@gossip-glomers/runner/run/run-on-worker";
-import { defersSourceLines, loadFallbackIfNeeded } from "@gossip-glomers/runner/run/run-test";
-import { isPreemptible, withSubjectDefaults } from "@gossip-glomers/runner/run/test";
+import {
+  type CompletedRun,
+  defersSourceLines,
+  loadFallbackIfNeeded,
+} from "@gossip-glomers/runner/run/run-test";
+import { isPreemptible, type Test, withSubjectDefaults } from "@gossip-glomers/runner/run/test";
 import type { ExploreProgress, ExploreResult } from "@gossip-glomers/runner/run/worker-jobs";
 import { chooseBudget } from "@gossip-glomers/runner/shrink/budget";
 import { getScript } from "@gossip-glomers/runner/shrink/changes";
@@ -46,25 +51,11 @@ export async function exploreAndReport(
   context: Context,
 ): Promise<ExitCode> {
   const { output, interruption, directory, version } = context;
-  const { workload, seed, steps, losses, budgetSeconds } = options;
   const { signal } = interruption;
   const subject = await program.load();
   if (subject.kind === "bin") throw new OptionError("explore needs virtual time: use --module");
   const storage = { root: resolve(directory, options.store), version };
-  const parsed = parseTestArguments(options.testArguments, program.subject.args, undefined, workload);
-  assertOptionsTakeEffect(parsed, isPreemptible(subject));
-  noteIgnoredArguments(parsed, options.testArguments, context);
-  // Disable preemption by default, because it depends on the clock. With preemption, two states could look
-  // equal to the search but behave differently.
-  const preemptMs = parsed.preemptMs ?? (isPreemptible(subject) ? 0 : null);
-  const scenario = withSubjectDefaults({
-    subject,
-    workload,
-    invariants: null,
-    options: { ...parsed, preemptMs },
-    seed,
-  });
-  assertNoMessageFaults(scenario.options);
+  const scenario = createScenario(subject, program.subject.args, options, context);
   const start = performance.now();
   const elapsedSeconds = (): number => (performance.now() - start) / 1000;
 
@@ -83,22 +74,23 @@ export async function exploreAndReport(
     return exitCodeForOutcome(baseline.outcome);
   }
 
+  const { seed, steps, losses, budgetSeconds } = options;
   const again = buildRepeatCommand(context.argv, context.programArgs, seed, getCliName());
   const limits = { steps, losses, budgetMs: (budgetSeconds - elapsedSeconds()) * 1000 };
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
+  function explore(module: ResolvedModule) {
+    const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(module) };
+    return exploreInWorker(module, config, limits, showProgress);
+  }
   // Reuse the baseline's subject, because that run may have switched to the subject's `fallback`.
   let explored = baseline.subject.kind === "module" ? baseline.subject : subject;
-  function explore() {
-    const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(explored) };
-    return exploreInWorker(explored, config, limits, showProgress);
-  }
-  let result = await explore();
-  // Another order may be the first to make an unsupported call.
+  let result = await explore(explored);
+  // Start over with the fallback if another order was the first to make an unsupported call.
   const fallback = result.failure && (await loadFallbackIfNeeded(explored, result.failure.outcome));
   if (fallback !== null) {
     explored = fallback;
-    result = await explore();
+    result = await explore(explored);
   }
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));
@@ -115,21 +107,46 @@ export async function exploreAndReport(
     omitsSourceLines: false,
     ...result.failure,
   };
+  const reported = await reportFailure(failure, storage, context);
+  return interruption.cause?.code ?? exitCodeForOutcome(reported.outcome);
+}
 
-  const isWorthShrinking = failure.outcome.kind !== "crashed";
-  const scriptedFailure = isWorthShrinking ? await replayAsScript(failure, signal) : null;
-  if (scriptedFailure === null) {
-    const { folder } = await explainFailure(failure, {
-      signal,
-      isVerdictFinal: true,
-      store: (run) => ({ folder: storeRun(run, { ...storage, isRepeatableByTest: false }) }),
-    });
-    printRun(failure, folder, context);
-    return interruption.cause?.code ?? exitCodeForOutcome(failure.outcome);
-  }
-  const budget = chooseBudget(scriptedFailure.subject, null);
-  const shrunk = await shrinkAndReport(scriptedFailure, budget, storage.root, context);
-  return interruption.cause?.code ?? exitCodeForOutcome(shrunk.outcome);
+/** Returns the test whose message orders are explored. */
+function createScenario(
+  subject: ResolvedModule,
+  programArgs: readonly string[],
+  { workload, seed, testArguments }: ExploreOptions,
+  context: Context,
+): Test {
+  const parsed = parseTestArguments(testArguments, programArgs, undefined, workload);
+  assertOptionsTakeEffect(parsed, isPreemptible(subject));
+  noteIgnoredArguments(parsed, testArguments, context);
+  // Disable preemption by default, because it depends on the clock. With preemption, two states could look
+  // equal to the search but behave differently.
+  const preemptMs = parsed.preemptMs ?? (isPreemptible(subject) ? 0 : null);
+  const options = { ...parsed, preemptMs };
+  const scenario = withSubjectDefaults({ subject, workload, invariants: null, options, seed });
+  assertNoMessageFaults(scenario.options);
+  return scenario;
+}
+
+/** Stores and prints the failure, and shrinks it first if a script can reproduce it. Returns the printed run. */
+async function reportFailure(
+  failure: CompletedRun,
+  storage: StoreConfig,
+  context: Context,
+): Promise<CompletedRun> {
+  const { signal } = context.interruption;
+  const scripted = failure.outcome.kind === "crashed" ? null : await replayAsScript(failure, signal);
+  if (scripted !== null)
+    return shrinkAndReport(scripted, chooseBudget(scripted.subject, null), storage.root, context);
+  const { folder } = await explainFailure(failure, {
+    signal,
+    isVerdictFinal: true,
+    store: (run) => ({ folder: storeRun(run, { ...storage, isRepeatableByTest: false }) }),
+  });
+  printRun(failure, folder, context);
+  return failure;
 }
 
 function assertNoMessageFaults(options: TestOptions): void {

@@ -27,7 +27,7 @@ interface PrintOptions {
   readonly shrunk?: ShrunkRun | null;
 }
 
-/** Writes the run's HTML report, and prints the terminal's. */
+/** Writes the run's HTML report, and prints its text report. */
 export function printRun(
   run: CompletedRun,
   folder: string,

@@ -54,7 +54,7 @@ export function createProgressObserver(output: ProgressOutput, timeLimit: Nanose
   };
 }
 
-/** @param fraction - is clamped, because a run goes on for a while after its time limit */
+/** @param fraction - may exceed 1, because a run continues for a while after its time limit */
 export function renderBar(fraction: number): string {
   const filled = Math.floor(BAR_WIDTH * Math.min(fraction, 1));
   return "█".repeat(filled).padEnd(BAR_WIDTH, "░");

@@ -7,7 +7,7 @@ const FIRST_REPORT_AFTER_MS = 1_500;
 const REPORT_INTERVAL_MS = 3_000;
 
 /** @param now a monotonic clock in milliseconds */
-export function searchProgress(
+export function createSearchMonitor(
   output: Pick<Output, "printError">,
   now: () => number = () => performance.now(),
 ): SearchMonitor {

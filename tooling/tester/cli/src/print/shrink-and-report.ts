@@ -1,3 +1,4 @@
+/** Shrinks a failure for `shrink`, `sweep` and `explore`, and prints the result. */
 import { expandAroundSubject, isUnexplained, phrase, render } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
@@ -38,7 +39,8 @@ export async function shrinkAndReport(
   const shrunk = { ...result.run, folder };
 
   const budgetSeconds = result.isLimitedByTime ? budget.ms / 1000 : null;
-  // The backstop of a work budget is already several times the usual duration.
+  // A budget that counts events has a time limit too, which is already several times the usual duration.
+  // Suggest that limit without multiplying it.
   const nextSeconds = budgetSeconds === null ? budget.ms / 1000 : budgetSeconds * BUDGET_GROWTH;
   const command = buildShrinkCommand(shrunk, displayPath(folder, directory), nextSeconds);
   const lines = describeProgress({

@@ -19,13 +19,13 @@ import { noteIgnoredArguments } from "../terminal/sweep-options.ts";
 import { throttleProgress } from "./progress.ts";
 import { shrinkAndReport } from "./shrink-and-report.ts";
 import {
-  failureText,
-  serviceText,
-  shortEndingsText,
-  stopText,
-  sweepProgressLine,
-  sweepSummary,
-  warningText,
+  describeAvailability,
+  describeEarlyStop,
+  describeShortEndings,
+  formatFailure,
+  formatSweepProgress,
+  formatSweepSummary,
+  formatWarning,
 } from "./sweep-text.ts";
 
 /**
@@ -47,30 +47,32 @@ export async function sweepAndReport(
   const start = performance.now();
   const showProgress = throttleProgress(output);
   const examplesByCause = new Map<string | null, StoredRun>();
-  const print = (run: StoredRun): void => {
+  const printFailure = (run: StoredRun): void => {
     const cause = failureCause(run.outcome, false);
     const name = cause === null ? null : nameFailure(cause, run.outcome);
     if (!examplesByCause.has(name)) examplesByCause.set(name, run);
     const caveat = describeRealModulesCaveat(run);
     if (caveat !== null) output.print(caveat);
-    output.print(failureText({ ...run, store: displayPath(run.folder, directory) }, output.colours));
+    output.print(formatFailure({ ...run, store: displayPath(run.folder, directory) }, output.colours));
   };
 
   const sweep = await runSweep(options, code, storage, interruption.signal, {
     onStart: (example) => noteIgnoredArguments(example, options.testArguments, context),
     onProgress: (tally, seedCount) =>
-      showProgress(() => sweepProgressLine(tally, seedCount, performance.now() - start)),
-    onReport: print,
+      showProgress(() => formatSweepProgress(tally, seedCount, performance.now() - start)),
+    onReport: printFailure,
     onSeedsEnded: () => output.status(null),
   });
   const { results, deadlySettings, shortEndingCount, seedsLeft } = sweep;
   const { tally } = results;
-  output.print(sweepSummary(tally, performance.now() - start, output.colours));
-  const service = serviceText(tally, deadlySettings);
-  if (service !== "") output.print(`\n${service}`);
-  if (shortEndingCount > 0) output.print(`\n${shortEndingsText(shortEndingCount, options.recoverySeconds)}`);
-  if (seedsLeft > 0 && interruption.cause === null) output.print(`\n${stopText(tally.failures, seedsLeft)}`);
-  for (const warning of results.warnings.values()) output.print(`\n${warningText(warning)}`);
+  output.print(formatSweepSummary(tally, performance.now() - start, output.colours));
+  const availability = describeAvailability(tally, deadlySettings);
+  if (availability !== "") output.print(`\n${availability}`);
+  if (shortEndingCount > 0)
+    output.print(`\n${describeShortEndings(shortEndingCount, options.recoverySeconds)}`);
+  if (seedsLeft > 0 && interruption.cause === null)
+    output.print(`\n${describeEarlyStop(tally.failures, seedsLeft)}`);
+  for (const warning of results.warnings.values()) output.print(`\n${formatWarning(warning)}`);
 
   const budget = chooseBudget(code.subject, options.budgetSeconds, results.firstFailures.size);
   for (const [cause, failure] of results.firstFailures) {

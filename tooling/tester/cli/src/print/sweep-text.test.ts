@@ -2,12 +2,12 @@ import { type SweepStatus, Tally } from "@gossip-glomers/runner/sweep/tally";
 import { expect, test } from "vitest";
 import { exitCode } from "../terminal/exit-code.ts";
 import {
-  serviceText,
-  shortEndingsText,
-  stopText,
-  sweepProgressLine,
-  sweepSummary,
-  warningText,
+  describeAvailability,
+  describeEarlyStop,
+  describeShortEndings,
+  formatSweepProgress,
+  formatSweepSummary,
+  formatWarning,
 } from "./sweep-text.ts";
 
 const HOUR = 3.6e12;
@@ -22,7 +22,7 @@ function createTally(...runs: readonly (readonly [status: SweepStatus, messages:
 test("figures come from valid runs only", () => {
   const tally = createTally(["valid", 3], ["valid", 1], ["valid", 2], ["invalid", 99]);
   expect(tally.spreads).toEqual([{ name: "msgs/op", min: "1", median: "2", max: "3" }]);
-  expect(sweepSummary(tally, 2000, false)).toBe(
+  expect(formatSweepSummary(tally, 2000, false)).toBe(
     "4 seeds: 3 valid, 1 invalid, 0 unknown.   2.0 runs/s, 1 h simulated in 2.0 s\n\n" +
       "of the valid runs  min  median  max\n" +
       "msgs/op            1    2       3",
@@ -41,44 +41,44 @@ test.each([
 });
 
 test("unavailable runs are not counted as valid", () => {
-  expect(sweepProgressLine(createTally(["valid", 1], ["unavailable", 1], ["unavailable", 1]), 20, 1000)).toBe(
-    "3 of 20 seeds   3.0 runs/s   1 valid, 0 invalid, 0 unknown, 2 unavailable",
-  );
+  expect(
+    formatSweepProgress(createTally(["valid", 1], ["unavailable", 1], ["unavailable", 1]), 20, 1000),
+  ).toBe("3 of 20 seeds   3.0 runs/s   1 valid, 0 invalid, 0 unknown, 2 unavailable");
 });
 
 test("crashes are listed only if there were any", () => {
-  expect(sweepProgressLine(createTally(["valid", 1]), 20, 50)).toBe(
+  expect(formatSweepProgress(createTally(["valid", 1]), 20, 50)).toBe(
     "1 of 20 seeds   20 runs/s   1 valid, 0 invalid, 0 unknown",
   );
   expect(createTally(["crashed", 1]).countsText).toBe("0 valid, 0 invalid, 0 unknown, 1 crashed");
 });
 
 test("the summary of an empty sweep has no NaN and no table", () => {
-  expect(sweepSummary(new Tally(), 0, false)).toBe(
+  expect(formatSweepSummary(new Tally(), 0, false)).toBe(
     "0 seeds: 0 valid, 0 invalid, 0 unknown.   0.0 runs/s, 0 s simulated in 0.0 s",
   );
 });
 
 test("a sweep that stops early says how to see more failures", () => {
-  expect(stopText(2, 190)).toBe(
+  expect(describeEarlyStop(2, 190)).toBe(
     "Stopped after 2 failures, with 190 seeds left. To see more, run it again with --max-failures 20.",
   );
 });
 
 test("runs that ended early are counted, with the option that runs them in full", () => {
-  expect(shortEndingsText(26, 10)).toBe(
+  expect(describeShortEndings(26, 10)).toBe(
     "26 runs ended early to save time. To run them in full, add --recovery 10.",
   );
 });
 
 test("valid runs in which an operation never succeeded are counted", () => {
-  expect(serviceText(createTally(["unavailable", 0], ["unavailable", 0]), [])).toBe(
+  expect(describeAvailability(createTally(["unavailable", 0], ["unavailable", 0]), [])).toBe(
     "In 2 unavailable runs, too few operations succeeded, which faults or bad luck can explain.",
   );
 });
 
 test("a warning has the number of its runs, and the command for the first", () => {
-  expect(warningText({ headline: "n0 was slow.", again: "glomers test", count: 2 })).toBe(
+  expect(formatWarning({ headline: "n0 was slow.", again: "glomers test", count: 2 })).toBe(
     "WARNING  In 2 valid runs: n0 was slow.\nAgain    glomers test",
   );
 });

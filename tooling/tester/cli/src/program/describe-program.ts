@@ -14,6 +14,8 @@ export function formatSubject(subject: Subject): string {
 }
 
 /**
+ * Says why a program seems to solve a part.
+ *
  * @param source - the module under test. The user's command may run it indirectly, through a build or a
  * script.
  */

@@ -29,9 +29,9 @@ export function readProgramFlags(reader: OptionReader, args: readonly string[]):
   const isNamed = [clusterOptions.bin, clusterOptions.module].some(
     (option) => option.read(reader, {}) !== null,
   );
-  const { kind, file } = isNamed ? readSubject(reader, args) : { kind: null, file: "" };
+  const subject = isNamed ? readSubject(reader, args) : null;
   return {
-    named: kind === null ? null : { kind, file },
+    named: subject && { kind: subject.kind, file: subject.file },
     build: clusterOptions.build.read(reader, {}),
     env: Object.fromEntries(clusterOptions.env.read(reader, {})),
     args,

@@ -115,8 +115,9 @@ function selectWorkload({ template, node }: Project): string | null {
   const original = workloadNames.find((name) => name === template.workload);
   // If the node handles no workload yet, use the workloads that its code mentions. For example, a fresh
   // `--empty` template names its request types, but does not implement them.
-  const shown = node.workloads.length > 0 ? node.workloads : node.mentionedWorkloads;
-  if (original !== undefined && (!canDetectWorkload(original) || shown.includes(original))) return original;
+  const codeWorkloads = node.workloads.length > 0 ? node.workloads : node.mentionedWorkloads;
+  if (original !== undefined && (!canDetectWorkload(original) || codeWorkloads.includes(original)))
+    return original;
   const [handled = null, ...others] = node.workloads;
   return others.length === 0 ? handled : null;
 }

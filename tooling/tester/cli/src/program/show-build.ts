@@ -1,3 +1,4 @@
+/** Shows the progress of building the user's program. */
 import type { BuildControls } from "@gossip-glomers/host/build/run-build";
 import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
 import { type BuiltProgram, resolveProgram } from "@gossip-glomers/programs/resolve-program";

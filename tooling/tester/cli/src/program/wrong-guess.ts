@@ -1,4 +1,7 @@
-/** Handles an auto-detected program that does not start as a node, which may mean that we guessed wrong. */
+/**
+ * Handles a *false start*: an auto-detected program that does not start as a node. We may have guessed the
+ * wrong program, so we print advice instead of a failure report.
+ */
 import { dirname, join, normalize } from "node:path";
 import { isInvalidReplyTo } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
@@ -96,8 +99,8 @@ export function adviseOnFalseStart(
       candidate.isNode && candidate.entry !== entry && fit !== "another challenge" && fit !== "another part",
   );
   const commands = listProgramCommands({ ranked, contenders: [] }, command);
-  const admission = `${entry} was only a guess. If it is not your node`;
+  const caveat = `${entry} was only a guess. If it is not your node`;
   return commands.length === 0
-    ? [`${admission}, specify the node with --bin or --module.`]
-    : [`${admission}:`, ...commands];
+    ? [`${caveat}, specify the node with --bin or --module.`]
+    : [`${caveat}:`, ...commands];
 }

@@ -109,7 +109,10 @@ export class ResultReporter {
     return this.#surroundings.env.GITHUB_ACTIONS === "true";
   }
 
-  /** Dashboards read only the tests, so a command that did not succeed needs a test that did not pass. */
+  /**
+   * Dashboards read only the list of tests. If the command failed although every test passed, we therefore
+   * add a test that gives the reason.
+   */
   #listTests(code: number): readonly ReportedTest[] {
     const tests = this.#tests;
     if (code === exitCode.valid || tests.some(({ verdict }) => verdict !== "passed")) return tests;

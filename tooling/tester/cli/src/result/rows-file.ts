@@ -1,4 +1,7 @@
-/** Keeps the file of `maelstrom challenges --json` from showing only passes after the command has failed. */
+/**
+ * Writes a placeholder to the result file of `maelstrom challenges --json`. Otherwise, after the command
+ * fails, the file could still show the passes of an earlier command.
+ */
 import { OptionError } from "@gossip-glomers/engine/data";
 import { prepareOutputFile, writeOutputFile } from "@gossip-glomers/runner/store/output-files";
 

@@ -55,10 +55,11 @@ export class ProgramRunner {
   }
 
   /**
-   * Starts a run once the earlier ones have ended. They may belong to other tabs, which still want their results.
+   * Starts a run once the earlier ones have ended. Those are not cancelled, because other tabs may be waiting
+   * for them.
    *
-   * @returns the same reply as the playground's worker, but without links to source lines; or null if the
-   *   run was cancelled
+   * @returns the same reply as the playground's worker, but without links to source lines; or null if the run
+   * was cancelled
    */
   run(request: RunRequest, cancellation: AbortSignal): Promise<RunResponse | null> {
     const response = this.#queue.then(() => this.#execute(request, cancellation));

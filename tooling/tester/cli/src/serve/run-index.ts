@@ -1,3 +1,4 @@
+/** Finds the runs of a store and their statuses, for `glomers serve`. */
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import type { RunProgress } from "@gossip-glomers/engine/data";
@@ -20,7 +21,7 @@ const EXCERPT_BYTES = 8000;
 const GROWING_FILES = ["history.edn", "jepsen.log"];
 
 /**
- * The paths in a run's folder whose change may change its status. A run keeps changing after its results are
+ * A run's status is read again when one of these paths changes. A run keeps changing after its results are
  * stored, for example when it is shrunk. The folder itself changes whenever a file is added or replaced.
  */
 const WATCHED_PATHS = [".", ...GROWING_FILES, "results.edn", PAGE_FILE, SHRUNK_FOLDER];

@@ -1,4 +1,7 @@
-/** Runs a `server` function in the test's own thread. */
+/**
+ * Runs a `server` function in the test's own thread. Such a function may *leak* out of the simulation, by
+ * starting a real timer or real I/O. We look for a leak when a run fails, and in every scripted run.
+ */
 
 import { inspect } from "node:util";
 import { hasOperations } from "@gossip-glomers/engine";
@@ -14,7 +17,10 @@ import type { Runner } from "./runner.ts";
 const USE_MODULE =
   'pass the module instead of the function: simulate(new URL("./server.ts", import.meta.url), …)';
 
-/** For a failure without a known leak. We cannot detect shared variables, or I/O that a repeat does not start. */
+/**
+ * The advice for a failure in which we found no leak. We cannot detect shared variables, or I/O that does not
+ * recur in a rerun.
+ */
 const GENERAL_ADVICE = `These nodes shared their modules. To isolate them, simulate their files and list the code that ran,\n${USE_MODULE}`;
 
 export function createFunctionRunner(server: Server): Runner {
@@ -29,7 +35,8 @@ export function createFunctionRunner(server: Server): Runner {
   return {
     async run(test, controls) {
       const run = () => runForVerdict({ ...test, subject }, controls);
-      // A scripted run is valid even if every operation fails, so a leak that disables the nodes would pass.
+      // Watch scripted runs for leaks. Such a run is valid even if every operation fails, so a leak that
+      // disables the nodes would go unnoticed.
       if (!hasOperations(test.options.script)) return run();
       const { result, leak } = await findLeak(sourceRoot, run);
       latestLeak = leak;

@@ -20,8 +20,8 @@ import type * as api from "./api.ts";
 type Options = api.SimulateOptions<api.AnyWorkload>;
 
 /**
- * Stands in for the workload's path in the stored command. The test imports the workload itself, so we do not
- * know the real path.
+ * Replaces the workload's path in the stored command. The test imports the workload itself, so we do not know
+ * the real path.
  */
 export const WORKLOAD_PLACEHOLDER = "./WORKLOAD";
 
@@ -121,7 +121,8 @@ function toSweepRange(file: string | null, options: Options): SweepRange {
   const { workload, nodes = [1, 2, 3, 5], faults = [], latency = [0, 10, 100] } = options;
   const { rate = 20, timeLimit = 10 } = options;
   const clients = `${getDefaultClientsPerNode(typeof workload === "string" ? workload : workload.name)}n`;
-  // The prefix keeps a typed credential from reaching the nodes of the caller's later tests under its own name.
+  // `hideSecrets` moves credentials into environment variables. Prefix their names, or the nodes of the
+  // caller's later tests would inherit them under their original names.
   const words = hideSecrets(splitQuotedCommand(options.options ?? ""), process.env, "TYPED_");
   // Only a module takes arguments.
   const end = file !== null && words.includes("--") ? words.indexOf("--") : words.length;

@@ -1,3 +1,7 @@
+/**
+ * `simulate` accepts a module or a function. `module-runner.ts` and `function-runner.ts` implement this
+ * interface for them.
+ */
 import type { CompletedRun, RunControls } from "@gossip-glomers/runner/run/run-test";
 import type { Test } from "@gossip-glomers/runner/run/test";
 import type { Run } from "@gossip-glomers/trace";

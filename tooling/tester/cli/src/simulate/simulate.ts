@@ -62,7 +62,8 @@ async function runSeeds(
     if (outcome.kind === "crashed" || hasEndedInStorm(outcome) || failureCause(outcome) !== null)
       throw await runner.explain(result);
     const { judged } = outcome;
-    // No other seed can make up for this one, because the module never gets a simulated disk.
+    // Fail at once if a power loss could not be simulated. The module gets no simulated disk with any other
+    // seed either.
     if (hasUnsimulatedPowerLoss(judged.run)) throw await runner.explain(result);
     await withSeed(result, () => runner.assertHealthy?.());
 
@@ -70,7 +71,7 @@ async function runSeeds(
     warnings.add(runWarnings, seed);
     if (judged.valid === true) hasValidRun = true;
     else firstInconclusive ??= result;
-    // A test with checks of its own may expect every operation to fail.
+    // Skip this check if the test has its own checks, because those may expect every operation to fail.
     if (also === undefined && invariants === null)
       await withSeed(result, () => runner.assertMeaningful?.(judged.run));
     if (also !== undefined) await returnToUserDirectory();

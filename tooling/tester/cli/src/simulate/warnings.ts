@@ -19,8 +19,9 @@ export function listWarnings(judged: RunResult): readonly RunWarning[] {
 }
 
 /**
- * Selects the findings to warn of. Like a sweep, skips those that correct nodes get under faults. If a run is not
- * valid, its other warnings may only describe the outage, so this keeps just the definite problems.
+ * Selects the findings to warn about. Like a sweep, skips the warnings that correct nodes get under faults.
+ * If a run is not valid, keeps only definite problems, because its other warnings may just describe the
+ * outage.
  */
 function selectFindings({ valid, findings }: RunResult): readonly Finding[] {
   if (valid !== true) return findings.filter(isDefiniteProblem);

@@ -1,3 +1,4 @@
+/** Decides whether to use colours, following the NO_COLOR and FORCE_COLOR conventions. */
 export interface ColourConditions {
   readonly isTerminal: boolean;
   readonly argv: readonly string[];

@@ -21,7 +21,8 @@ export function layOutCommand(text: string, output: Width): string {
 }
 
 /**
- * Puts the command on a line of its own unless all fits on one, so that only the command gets backslashes.
+ * Lays out a sentence and the command that it offers. If they do not fit on one line, the command gets its
+ * own line, so that only the command is wrapped with backslashes.
  */
 export function layOutOffer(sentence: string, command: string, output: Width): string {
   const line = `${sentence} ${command}`;
@@ -29,7 +30,7 @@ export function layOutOffer(sentence: string, command: string, output: Width): s
   return [...wrapText(escapeControls(sentence), output.columns), layOutCommand(command, output)].join("\n");
 }
 
-/** `Again   glomers challenges 3c --seed 7` */
+/** Lays out a labelled command, such as `Again   glomers challenges 3c --seed 7`. */
 export function labelCommand(label: string, command: string, output: Width): string {
   return renderCommand(label, command, getCommandColumns(output), LABEL_WIDTH);
 }

@@ -62,8 +62,8 @@ async function readRawText(signal: AbortSignal): Promise<string> {
 }
 
 /**
- * Check this before reading from the terminal or changing its mode. The OS suspends a background job that
- * does either.
+ * Returns whether this process is the terminal's foreground job. Check this before reading from the terminal
+ * or changing its mode, because the OS suspends a background job that does either.
  */
 function readJobState(): "foreground" | "background" | "no job control" {
   const [ownGroup = 0, foregroundGroup = 0] = readProcessGroups().map(Number);

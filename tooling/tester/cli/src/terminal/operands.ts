@@ -6,7 +6,7 @@ import { getCliName } from "@gossip-glomers/runner/cli-name";
 import type { Command } from "commander";
 
 /** Returns the line that follows an error in the command line. */
-export function helpHint(): string {
+export function getHelpHint(): string {
   return `Run ${getCliName()} --help, or ${getCliName()} COMMAND --help, for the available commands and options.`;
 }
 
@@ -59,7 +59,7 @@ export function rejectOperands(command: Command, argv: readonly string[]): void 
       adviseOnMissingBin(command, first) ??
       adviseInGeneral(command);
     throw new OptionError(
-      `glomers: too many arguments for '${command.name()}': ${first} does not belong to an option. ${advice}\n${helpHint()}`,
+      `glomers: too many arguments for '${command.name()}': ${first} does not belong to an option. ${advice}\n${getHelpHint()}`,
     );
   });
 }

@@ -1,4 +1,7 @@
-/** Suggests `sweep` for Go and Rust programs, because one passing run says little about races. */
+/**
+ * Builds the `sweep` commands that we suggest after a Go or Rust program passes, because one passing run says
+ * little about races.
+ */
 import { getOfficialOptions, hasDemand, type Part } from "@gossip-glomers/challenges";
 import {
   MAX_FAST_LATENCY_MS,
@@ -15,8 +18,8 @@ const MAX_SWEEP_RATE = 50;
 const MIN_CLIENTS_PER_NODE = 2;
 
 /**
- * A correct counter may read its own key in the store and then write it, because its one client waits for each
- * reply. With a second client, that node would lose updates.
+ * In these workloads, a correct node may rely on having only one client. For example, a counter may read its
+ * own key in the store and then write it. With a second client, that node would lose updates.
  */
 const ONE_CLIENT_WORKLOADS: readonly string[] = ["g-counter", "pn-counter"];
 
@@ -27,15 +30,21 @@ export interface SweepOffer {
 
 type Program = Pick<Subject, "file" | "args" | "env">;
 
-/** Returns the options of the test that a part's solution must pass, with the partitions that its page asks for. */
+/**
+ * Returns the options of a part's official test. Adds partitions if the task requires partition tolerance.
+ */
 export function getRequiredOptions(part: Part): TestOptions {
   const official = getOfficialOptions(part);
   return hasDemand(part, "partition tolerance") ? { ...official, nemesis: ["partition"] } : official;
 }
 
 /**
- * Returns a sweep that keeps a test's faults, so that it passes a correct node. It overlaps a node's handlers unless
- * a correct node may rely on having one client. For a cluster, a second sweep adds what such a node need not survive.
+ * Returns up to two sweeps:
+ *
+ * - The first keeps the test's faults, so a correct node passes it. It gives each node several clients, so
+ *   that handlers overlap, except in `ONE_CLIENT_WORKLOADS`.
+ * - The second is offered only for several nodes. It uses the sweep's default faults and several clients per
+ *   node, which even a correct solution may not survive.
  */
 export function listSweepOffers(test: TestOptions, program: Program, cliName: string): readonly SweepOffer[] {
   function buildCommand(clientCount: number, options: readonly string[]): string {
@@ -64,7 +73,10 @@ export function listSweepOffers(test: TestOptions, program: Program, cliName: st
   return offers;
 }
 
-/** Keeps the test's nodes and consistency models, on which a correct node may rely. */
+/**
+ * Returns the arguments that keep the test's node count and consistency models, because a correct node may
+ * rely on those.
+ */
 function listClusterArguments(test: TestOptions, clientCount: number): readonly string[] {
   const { workload, nodes, consistencyModels } = test;
   const args = ["--node-counts", String(nodes.length), "--concurrency", String(clientCount)];
@@ -72,7 +84,10 @@ function listClusterArguments(test: TestOptions, clientCount: number): readonly 
   return args;
 }
 
-/** Keeps the test's faults, load and network. As in the extra tests, a little latency lets requests overlap. */
+/**
+ * Returns the arguments that keep the test's faults, load and network. Adds a little latency, so that
+ * requests overlap.
+ */
 function listConditionArguments({ nemesis, latencyMs, rate }: TestOptions): readonly string[] {
   const faults = nemesis.includes("partition") ? "partition" : "none";
   const args = [

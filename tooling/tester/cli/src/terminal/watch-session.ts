@@ -1,4 +1,6 @@
-/** The runner's state that persists between rounds of `--watch`. */
+/**
+ * The state that persists between the rounds (reruns) of `--watch`, in the child process that executes them.
+ */
 import { SimulationWorker, type WorkerOptions } from "@gossip-glomers/host/worker/simulation-worker";
 import type { WorkerPool } from "@gossip-glomers/host/worker/worker-pool";
 

@@ -61,11 +61,11 @@ export class Runner {
     forwardInterruption(this.#child, this.#options.interruption.cause);
   }
 
-  /** Call this between rounds. */
+  /** Makes the runner exit. Call this only between rounds. */
   end(): void {
     if (!this.#child.connected) return;
     this.#child.disconnect();
-    this.#expect(this.#child, ["exit"]);
+    this.#trackUntil(this.#child, ["exit"]);
   }
 
   /**
@@ -80,12 +80,12 @@ export class Runner {
   #start(): ChildProcess {
     const { entryPoint, args, directory } = this.#options;
     const child = fork(entryPoint, [WATCH_CHILD_FLAG, ...args], { execArgv: [], cwd: directory });
-    this.#expect(child, ["message", "exit"]);
+    this.#trackUntil(child, ["message", "exit"]);
     return child;
   }
 
   /** Makes `waitUntilSettled` wait until the child emits one of these events, or fails to start. */
-  #expect(child: ChildProcess, events: readonly string[]): void {
+  #trackUntil(child: ChildProcess, events: readonly string[]): void {
     if (child.exitCode !== null || child.signalCode !== null) return;
     const first = Promise.race(events.map((name) => once(child, name))).catch(() => {});
     this.#settled = Promise.all([this.#settled, first]);

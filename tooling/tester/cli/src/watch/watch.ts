@@ -58,58 +58,52 @@ export function watchAndTest(options: TestOptions, context: Context): Promise<Ex
  * @throws {OptionError} if a program that needs no build does not exist at the start
  */
 export async function watchAndRepeat(
-  { subjects, store, argv, programArgs, workloadFile = null }: WatchedCommand,
+  command: WatchedCommand,
   context: Context,
   prompt?: Prompt,
 ): Promise<ExitCode> {
   const { output, interruption, directory, entryPoint } = context;
-  const storePath = resolve(directory, store);
-  const scopes = await Promise.all(subjects.map((subject) => findInputScope(subject, storePath, directory)));
-  const otherCode = workloadFile === null ? [CONFIG_FILE] : [CONFIG_FILE, workloadFile];
-  const watcher = new InputWatcher(
-    scopes,
-    otherCode.map((file) => resolve(directory, file)),
-  );
-  const watchedPaths = scopes.map(({ codeRoot }) =>
-    codeRoot === directory ? "." : displayPath(codeRoot, directory),
-  );
-  if (workloadFile !== null) watchedPaths.push(workloadFile);
-  const args = [...argv, "--", ...programArgs];
-  // Do not reuse the runner with a workload file, because a worker loads that file only once.
+  const { watcher, watchedPaths } = await createWatcher(command, directory);
   const runner = new Runner({
     entryPoint,
     interruption,
     directory,
-    args,
-    mayReuse: workloadFile === null,
+    args: [...command.argv, "--", ...command.programArgs],
+    // Do not reuse the runner with a workload file, because a worker loads that file only once.
+    mayReuse: (command.workloadFile ?? null) === null,
     hasKeys: prompt !== undefined,
   });
   const ownRuns = new OwnRuns();
   let roundsWithDataChange = 0;
   try {
     while (interruption.cause === null) {
-      const start = watcher.read();
-      // Null while data changes are ignored.
-      let expectedData = roundsWithDataChange < MAX_RESTARTS_FOR_DATA ? start.data : null;
+      const before = watcher.read();
+      // The state of the data files that does not trigger a rerun. It is null during a round if the nodes seem
+      // to write those files, so that the nodes cannot restart their own test forever.
+      let expectedData = roundsWithDataChange < MAX_RESTARTS_FOR_DATA ? before.data : null;
       const hasChanged = ({ code, data }: WatchedState): boolean =>
-        code !== start.code || (expectedData !== null && data !== expectedData);
+        code !== before.code || (expectedData !== null && data !== expectedData);
+
+      // Run a round, and cancel it if a file changes or the user presses Ctrl-C.
       output.clearScreen();
       const round = runner.runRound();
       const waitEnd = new AbortController();
       const change = watcher
         .waitUntil(hasChanged, AbortSignal.any([interruption.signal, waitEnd.signal]))
         .then(() => waitEnd.abort());
-      // Ctrl-C also ends the wait for a change.
       const isCancelled = await Promise.race([round.then(() => false), change.then(() => true)]);
       if (isCancelled) runner.cancelRound();
       const result = await round;
-      const { code, folders } = result;
-      ownRuns.addRound(folders, { isCancelled });
-      const end = watcher.read();
-      roundsWithDataChange = end.data === start.data ? 0 : roundsWithDataChange + 1;
+      ownRuns.addRound(result.folders, { isCancelled });
+
+      const after = watcher.read();
+      const hasDataChanged = after.data !== before.data;
+      roundsWithDataChange = hasDataChanged ? roundsWithDataChange + 1 : 0;
       if (isCancelled) continue;
-      if (expectedData === null && end.data !== start.data) output.print(WRITTEN_DATA_NOTE);
-      expectedData ??= end.data;
+      if (expectedData === null && hasDataChanged) output.print(WRITTEN_DATA_NOTE);
+      expectedData ??= after.data;
+
+      // Wait for the next change, or for a key press.
       if (prompt === undefined) {
         output.print(describeWait(watchedPaths));
         await change;
@@ -117,7 +111,7 @@ export async function watchAndRepeat(
       }
       await Promise.race([runner.waitUntilSettled(), change]);
       const choice = await prompt(result, waitEnd.signal).finally(() => waitEnd.abort());
-      if (choice === "stop") return toExitCode(code);
+      if (choice === "stop") return toExitCode(result.code);
     }
   } finally {
     runner.end();
@@ -125,6 +119,21 @@ export async function watchAndRepeat(
     await runner.waitUntilSettled();
   }
   return interruption.cause.code;
+}
+
+/** Watches the programs' files, `glomers.json` and any workload file. `watchedPaths` is for display. */
+async function createWatcher(
+  { subjects, store, workloadFile = null }: WatchedCommand,
+  directory: string,
+): Promise<{ readonly watcher: InputWatcher; readonly watchedPaths: readonly string[] }> {
+  const storePath = resolve(directory, store);
+  const scopes = await Promise.all(subjects.map((subject) => findInputScope(subject, storePath, directory)));
+  const workloadFiles = workloadFile === null ? [] : [workloadFile];
+  const otherCode = [CONFIG_FILE, ...workloadFiles].map((file) => resolve(directory, file));
+  const programPaths = scopes.map(({ codeRoot }) =>
+    codeRoot === directory ? "." : displayPath(codeRoot, directory),
+  );
+  return { watcher: new InputWatcher(scopes, otherCode), watchedPaths: [...programPaths, ...workloadFiles] };
 }
 
 function toExitCode(code: number): ExitCode {

@@ -6,7 +6,7 @@ import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { askWhichProgram } from "../../src/challenges/assign/assign-programs.ts";
+import { formatProgramQuestion } from "../../src/challenges/assign/assign-programs.ts";
 import { describeSolutions } from "../../src/challenges/assign/solutions.ts";
 import { stateVerdict } from "../../src/challenges/print/render-conclusion.ts";
 import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-program-table.ts";
@@ -128,7 +128,7 @@ describe("challenges without parts", () => {
     });
     const { code, out } = await glomers(path, "challenges");
     expect(listVerdicts(out)).toMatchObject({ passed: "1", unclear: "4" });
-    expect(out).toContain(`${askWhichProgram(getPart("4"))}\n  glomers challenges 4 --module`);
+    expect(out).toContain(`${formatProgramQuestion(getPart("4"))}\n  glomers challenges 4 --module`);
     expect(code).toBe(254);
   });
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { runOfEvents } from "@gossip-glomers/trace";
 import { readTrace } from "@gossip-glomers/trace/store";
 import { describe, expect, it } from "vitest";
-import { describePartialPass } from "../../src/challenges/print/print-outcomes.ts";
+import { describePartialPass } from "../../src/challenges/print/print-results.ts";
 import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();

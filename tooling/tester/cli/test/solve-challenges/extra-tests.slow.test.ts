@@ -12,7 +12,7 @@ import type { Executor } from "@gossip-glomers/runner/parts/create-executor";
 import { loadStoredCase } from "@gossip-glomers/runner/shrink/stored-case";
 import { afterAll, describe, expect, it } from "vitest";
 import { getPart } from "../../src/challenges/results.fixture.ts";
-import { keepReplacedRuns } from "../../src/challenges/run/unrepeated-failures.ts";
+import { warnOfRetriedAttempts } from "../../src/challenges/run/unrepeated-failures.ts";
 import {
   createPart,
   execute,
@@ -260,7 +260,7 @@ describe("a failure in real time that no repeat would show", () => {
     const executed = await runBrokenOnce("slow-gossip", PROGRAM, "no-retry");
     const warnings = executed
       .slice(-1)
-      .flatMap((shown) => keepReplacedRuns(getPart("3b"), executed, shown, directory.path));
+      .flatMap((shown) => warnOfRetriedAttempts(getPart("3b"), executed, shown, directory.path));
     expect(executed.map(({ evidence }) => evidence.problem)).not.toContain("invalid");
     expect(warnings).toMatchObject([{ kind: "unrepeated-failure" }]);
     const store = warnings[0]?.cause.split(" ").at(-1) ?? "";

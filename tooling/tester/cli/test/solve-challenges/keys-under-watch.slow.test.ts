@@ -2,7 +2,7 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { COURSE } from "../../src/challenges/course/next-step.ts";
+import { COURSE } from "../../src/challenges/course/course-order.ts";
 import { describeProgress } from "../../src/challenges/course/render-course.ts";
 import { renderGoal, renderHintText } from "../../src/challenges/print/render-task.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";

@@ -6,7 +6,7 @@ import { snapshotInputs } from "@gossip-glomers/programs/inputs/snapshot";
 import { type PartSummary, renderStatusSuffix } from "@gossip-glomers/report/terminal";
 import { getWorkload } from "@gossip-glomers/runner/parts/part-options";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { COURSE } from "../../src/challenges/course/next-step.ts";
+import { COURSE } from "../../src/challenges/course/course-order.ts";
 import { describeProgress } from "../../src/challenges/course/render-course.ts";
 import { recordResults } from "../../src/challenges/passed-parts.ts";
 import { namePart, renderGoal, renderHint, renderTask } from "../../src/challenges/print/render-task.ts";

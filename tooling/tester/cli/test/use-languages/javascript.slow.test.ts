@@ -6,7 +6,7 @@ import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTrace } from "@gossip-glomers/trace";
 import { describe, expect, it } from "vitest";
-import { stopText } from "../../src/print/sweep-text.ts";
+import { describeEarlyStop } from "../../src/print/sweep-text.ts";
 import { VIRTUAL_TIME_NOTE } from "../../src/program/virtual-time-advice.ts";
 import { ProgramRunner } from "../../src/serve/program-runner.ts";
 import { createTestDirectory, glomers, type TempDirectory } from "../utils/glomers.ts";
@@ -566,7 +566,7 @@ describe("commands", () => {
       return out.replace(/^Store .*|^.* runs\/s {3}.*\n|[\d.]+ runs\/s.*/gm, "");
     };
     const alone = await sweep("1");
-    expect(alone).toMatch(toPattern(stopText(2, ANY_NUMBER)));
+    expect(alone).toMatch(toPattern(describeEarlyStop(2, ANY_NUMBER)));
     expect(await sweep("3")).toBe(alone);
   });
 

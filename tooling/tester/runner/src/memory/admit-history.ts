@@ -69,14 +69,14 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
   };
   const { bytes, operations, chunks } = await measureHistory(file, max);
   if (operations > max.operations) {
-    return refuse(`it has over ${max.operations} operations, too many for`, countLimit);
+    return createRefusal(`it has over ${max.operations} operations, too many for`, countLimit);
   }
   if (bytes > readableBytes) {
     const reason = `Node cannot read more than ${formatBytes(readableBytes)} of its text. Check a shorter history.`;
     return { kind: "refused", reason };
   }
   if (bytes > storableBytes) {
-    return refuse(`it has over ${formatBytes(storableBytes)} of text, too much for`, limits.process);
+    return createRefusal(`it has over ${formatBytes(storableBytes)} of text, too much for`, limits.process);
   }
   return { kind: folderBytes + bytes <= safeBytes ? "fits" : "uncertain", chunks };
 }
@@ -85,7 +85,7 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
  * @param problem - the start of the message, such as "checking it used up". A description of the limit is
  * appended.
  */
-export function refuse(problem: string, limit: MemoryLimit): Refusal {
+export function createRefusal(problem: string, limit: MemoryLimit): Refusal {
   const { name, remedy } = describeLimit(limit);
   return { kind: "refused", reason: `${problem} ${name}. Check a shorter history, or ${remedy}.` };
 }

@@ -21,11 +21,11 @@ const IGNORED_FILES = ["/passed.json", "[0-9]*T[0-9]*.[0-9]*/", ...LINK_NAMES, "
 export function prepareStore(path: string, displayName: string): void {
   ensureWritableFolder(path, `--store ${displayName}`, "folder");
   const foreign = LINK_NAMES.find((name) => !isRunLinkOrMissing(join(path, name)));
-  if (foreign !== undefined) throw createForeignFileError(join(displayName, foreign));
+  if (foreign !== undefined) throw createFileConflictError(join(displayName, foreign));
   ignoreRuns(join(path, ".gitignore"));
 }
 
-export function createForeignFileError(path: string): OptionError {
+export function createFileConflictError(path: string): OptionError {
   return new OptionError(
     `${path} is in the way, and glomers did not write it. Move it, or choose another folder with --store`,
   );

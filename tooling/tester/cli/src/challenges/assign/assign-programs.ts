@@ -1,4 +1,9 @@
-/** Maps each part to a program for `glomers challenges`, or decides to run the solutions instead. */
+/**
+ * Builds the *program table* of `glomers challenges`, which maps each part to the user's program for it.
+ *
+ * `chooseProgram` makes the choice for one part. This file decides which parts to attempt, asks the user
+ * about unclear choices, and detects when the command refers to the solutions instead of the user's programs.
+ */
 
 import { PARTS, type Part } from "@gossip-glomers/challenges";
 import { OptionError } from "@gossip-glomers/engine";
@@ -27,24 +32,27 @@ import {
 import { formatSubject } from "../../program/describe-program.ts";
 import type { Context } from "../../terminal/context.ts";
 import { findTemplateLanguage } from "./folder-node.ts";
-import { findPackageProgram, isInOwnMonorepo, isInWorkspace } from "./solutions.ts";
+import { findPackageProgram } from "./solutions.ts";
+import { isInOwnMonorepo, isInWorkspace } from "./workspace.ts";
 
 export interface ProgramRequest {
   readonly flags: ProgramFlags;
-  /** The parts to run if the program is the user's own. */
+  /** The ids of the parts to run, if the user's own programs are tested rather than the solutions. */
   readonly ownIds: readonly string[];
   /** Whether the command line names any parts. */
   readonly hasParts: boolean;
+  /** These three fields hold the command-line flags of the same names. */
   readonly solutions: boolean;
   readonly virtual: boolean;
   readonly list: boolean;
 }
 
-/** The choice for each part, in the order of the challenges. */
+/** Maps each part to its program, or to the reason why it has none. The parts are in challenge order. */
 export type ProgramTable = ReadonlyMap<Part, ChosenProgram | NoChoice>;
 
 const UNATTEMPTED: NoChoice = { ranked: [], contenders: [], isUnattempted: true };
 
+/** A program, and the parts on which it is tested. */
 export interface Assignment {
   readonly program: ChosenProgram;
   readonly parts: readonly Part[];
@@ -60,29 +68,45 @@ export async function createProgramTable(
   context: Context,
   folder: Folder = new Folder(context),
 ): Promise<ProgramTable | null> {
-  const { flags, hasParts, list } = request;
   const parts = PARTS.filter(({ id }) => request.ownIds.includes(id));
-  const isForSolutions = flags.named === null && meansSolutions(request, parts, folder, context.directory);
+  const isForSolutions =
+    request.flags.named === null && meansSolutions(request, parts, folder, context.directory);
   const table = isForSolutions ? null : chooseForParts(parts, request, folder);
   for (const note of folder.listSearchNotes()) context.output.printError(note);
-  if (table !== null && folder.config === null && isInOwnMonorepo(context.directory))
+  if (table === null) return null;
+  if (folder.config === null && isInOwnMonorepo(context.directory))
     await addPackagePrograms(table, request, folder, context.directory);
-  if (table === null || list) return table;
+  if (request.list) return table;
 
+  await askForMissingPrograms(table, request, folder, context);
+  if (listAssignments(table).length > 0) return table;
+  const unassigned = listOpenQuestions(table)[0] ?? listUnassigned(table)[0];
+  if (unassigned === undefined) return table;
+  const [part, choice] = unassigned;
+  throw createUnassignedError(part, choice, folder, context);
+}
+
+/**
+ * Lets the user pick the program for each unassigned part that they named, or that has likely candidates.
+ *
+ * @throws {OptionError} if a part that the user named is left without a program
+ */
+async function askForMissingPrograms(
+  table: Map<Part, ChosenProgram | NoChoice>,
+  { flags, hasParts }: ProgramRequest,
+  folder: Folder,
+  context: Context,
+): Promise<void> {
   const answers = new Map<string, ChosenProgram | null>();
-  for (const [part, choice] of table) {
-    if ("subject" in choice || (!hasParts && choice.contenders.length === 0)) continue;
+  for (const [part, choice] of hasParts ? listUnassigned(table) : listOpenQuestions(table)) {
     // If several parts of a challenge have the same candidate programs, ask the user only once.
     const key = identifyQuestion(part, choice);
-    if (!answers.has(key)) answers.set(key, await pickProgram(askWhichProgram(part), choice, flags, context));
+    if (!answers.has(key))
+      answers.set(key, await pickProgram(formatProgramQuestion(part), choice, flags, context));
     const picked = answers.get(key) ?? null;
     if (picked !== null) table.set(part, picked);
     else if (hasParts) throw createUnassignedError(part, choice, folder, context);
   }
-  if (listAssignments(table).length > 0) return table;
-  const [[part, choice] = []] = [...listOpenQuestions(table), ...listUnassigned(table)];
-  if (part === undefined || choice === undefined) return table;
-  throw createUnassignedError(part, choice, folder, context);
 }
 
 /**
@@ -139,7 +163,8 @@ export function draftTable(
       continue;
     }
     const guess = "subject" in choice && !hasParts ? choice.guess : null;
-    table.set(part, (guess && withholdGuess(guess, part, folder)) ?? choice);
+    const rejection = guess === null ? null : rejectWeakGuess(guess, part, folder);
+    table.set(part, rejection ?? choice);
   }
   return table;
 }
@@ -148,7 +173,7 @@ export function draftTable(
  * Decides whether to trust a guessed program when the user did not name the part. Returns null to accept the
  * guess, or a `NoChoice` if the evidence is too weak.
  */
-function withholdGuess({ candidate, evidence }: Guess, part: Part, folder: Folder): NoChoice | null {
+function rejectWeakGuess({ candidate, evidence }: Guess, part: Part, folder: Folder): NoChoice | null {
   if (evidence?.kind === "command" || evidence?.kind === "template") return null;
   if (evidence?.kind === "earlier part" && isNamedByTask(folder.contents, getGoal(part))) return null;
   const namesMessages = evidence?.kind === "name" || evidence?.kind === "messages";
@@ -165,23 +190,28 @@ export function listAssignments(table: ProgramTable): readonly Assignment[] {
   for (const [part, choice] of table) {
     if (!("subject" in choice)) continue;
     const key = `${choice.origin} ${formatSubject(choice.subject)}`;
-    const { program = choice, parts = [] } = assignments.get(key) ?? {};
+    const { program, parts } = assignments.get(key) ?? { program: choice, parts: [] };
     assignments.set(key, { program, parts: [...parts, part] });
   }
   return [...assignments.values()];
 }
 
-type Question = readonly [part: Part, choice: NoChoice];
+type UnassignedPart = readonly [part: Part, choice: NoChoice];
 
-export function listUnassigned(table: ProgramTable): readonly Question[] {
-  return [...table].flatMap(([part, choice]) => ("subject" in choice ? [] : [[part, choice] as const]));
+export function listUnassigned(table: ProgramTable): readonly UnassignedPart[] {
+  const unassigned: UnassignedPart[] = [];
+  for (const [part, choice] of table) {
+    if (!("subject" in choice)) unassigned.push([part, choice]);
+  }
+  return unassigned;
 }
 
 /** Returns the parts that have candidate programs, but no clear choice. */
-export function listOpenQuestions(table: ProgramTable): readonly Question[] {
+export function listOpenQuestions(table: ProgramTable): readonly UnassignedPart[] {
   return listUnassigned(table).filter(([, { contenders }]) => contenders.length > 0);
 }
 
+/** Returns a key that is equal for the parts of one challenge that have the same candidate programs. */
 export function identifyQuestion({ challenge }: Part, { contenders }: NoChoice): string {
   return JSON.stringify([challenge, contenders.map(({ candidate, args }) => [candidate.entry, args])]);
 }
@@ -203,8 +233,11 @@ function meansSolutions(
   const isRemembered = folder.remembered.some(({ workload }) => workloads.includes(workload));
   if (isRemembered && (hasParts || list)) return false;
   if (isInWorkspace(directory)) return true;
-  // A list runs nothing, so it can show the plain challenges in a folder without a program.
-  return list && !(hasParts ? folder.contents.hasCode : folder.contents.hasNodeCode);
+  // `--list` runs nothing. In a folder without a program, it therefore lists the challenges instead of
+  // failing.
+  if (!list) return false;
+  const hasProgram = hasParts ? folder.contents.hasCode : folder.contents.hasNodeCode;
+  return !hasProgram;
 }
 
 function createUnassignedError(part: Part, choice: NoChoice, folder: Folder, context: Context): OptionError {
@@ -222,16 +255,18 @@ function createUnassignedError(part: Part, choice: NoChoice, folder: Folder, con
   );
 }
 
+/** Matches the options whose value could be mistaken for a part, as in `--seed 3`. */
+const OPTION_WITH_VALUE = /^--(jobs|seed|store|build|preempt|junit|bin|module)$/;
+
 /** Rewrites the current command to run only this part, because other parts may use different programs. */
 export function narrowCommand(part: Part, { argv, programArgs }: Command): Command {
   const names = PARTS.flatMap(({ id, challenge }) => [id, challenge, String(Number.parseInt(id, 10))]);
   const isPartName = (word: string, index: number): boolean =>
-    names.includes(word) &&
-    !/^--(jobs|seed|store|build|preempt|junit|bin|module)$/.test(argv[index - 1] ?? "");
+    names.includes(word) && !OPTION_WITH_VALUE.test(argv[index - 1] ?? "");
   const [command = "", ...options] = argv.filter((word, index) => !isPartName(word, index));
   return { argv: [command, part.id, ...options], programArgs };
 }
 
-export function askWhichProgram({ id }: Part): string {
+export function formatProgramQuestion({ id }: Part): string {
   return `Which program solves challenge ${id}?`;
 }

@@ -1,4 +1,4 @@
-/** Recognises a folder that `glomers new` has written, by its source file. */
+/** Identifies a program's language, and detects whether `glomers new` created its project folder. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
 import {
@@ -9,6 +9,7 @@ import {
 } from "@gossip-glomers/programs/templates";
 import { listAncestors } from "@gossip-glomers/trace/file-system";
 
+/** Returns the `glomers new` template whose source file is in this folder, or null if there is none. */
 export function findTemplateLanguage(folder: string): TemplateName | null {
   if (existsSync(join(folder, "vendor/protocol/dist/index.js"))) return "library";
   return languageNames.find((name) => existsSync(join(folder, LANGUAGES[name].source))) ?? null;
@@ -35,14 +36,14 @@ const LANGUAGE_BY_EXTENSION: Readonly<Record<string, LanguageName>> = {
  */
 export function identifyProgram(program: string): { language: TemplateName | null; folder: string | null } {
   const byExtension = importsLibrary(program) ? "library" : (LANGUAGE_BY_EXTENSION[extname(program)] ?? null);
-  const depth = byExtension === null ? MAX_PROGRAM_DEPTH : 1;
-  for (const [index, folder] of listAncestors(program)
-    .slice(0, MAX_PROGRAM_DEPTH + 1)
-    .entries()) {
+  // A source file lies directly in its project folder, whereas a compiled executable may be nested.
+  const maxDepth = byExtension === null ? MAX_PROGRAM_DEPTH : 1;
+  const ancestors = listAncestors(program).slice(0, MAX_PROGRAM_DEPTH + 1);
+  for (const [depth, folder] of ancestors.entries()) {
     const language = findTemplateLanguage(folder);
     // Skip the depth check for the library template, because its program may be nested, as in `dist/bin.js`.
     if (language === "library") return { language, folder };
-    if (language !== null && index <= depth) return { language: byExtension ?? language, folder };
+    if (language !== null && depth <= maxDepth) return { language: byExtension ?? language, folder };
   }
   return { language: byExtension, folder: null };
 }

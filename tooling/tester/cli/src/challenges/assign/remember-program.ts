@@ -24,7 +24,8 @@ export async function rememberIfNamed(
 ): Promise<void> {
   const hasNewBuild = context.argv.some((word) => /^--build(=|$)/.test(word));
   if (program.origin !== "named" && !hasNewBuild) return;
-  // The write-ups run attempts that fail on purpose. A later command without a flag must not pick one of them.
+  // Never remember one of our solutions. The write-ups include versions that fail on purpose, and a later
+  // command must not pick one by default.
   if (isInOurSolution(program.path)) return;
   // Do not remember a program that fails to load. The next command would pick it by default and fail too.
   if (program.language !== null && !(await canLoad(program))) return;

@@ -19,8 +19,9 @@ import type { Place } from "@gossip-glomers/programs/place";
 import { findModulePath } from "@gossip-glomers/programs/resolve-subject";
 import { getGoal, getWorkload } from "@gossip-glomers/runner/parts/part-options";
 import { formatSubject } from "../../program/describe-program.ts";
-import { isInWorkspace } from "./solutions.ts";
+import { isInWorkspace } from "./workspace.ts";
 
+/** A program that the user has named, and the parts for which it is about to be remembered. */
 interface Naming {
   readonly program: Pick<ChosenProgram, "entry">;
   readonly parts: readonly Part[];

@@ -53,10 +53,7 @@ export function saveTable(request: ProgramRequest, context: Context): ExitCode {
   if (updated !== text)
     writeOutputFile({ flag: "--save", path: existsSync(path) ? realpathSync(path) : path }, updated);
 
-  const lines = added.map((line) => `  ${line}`);
-  if (added.length > 0) lines.unshift(`Added to ${CONFIG_FILE}:`);
-  else
-    lines.push(config === null ? `Created ${CONFIG_FILE}, without entries.` : `${CONFIG_FILE} is unchanged.`);
+  const lines = describeAdditions(added, { isNewFile: config === null });
   if (kept.length > 0) lines.push(`Kept the entries for ${kept.map(({ id }) => id).join(" ")}.`);
   lines.push(...remindOfVariables(entries));
   output.print([...lines, ...describeGaps(table, drafts.length > 0)].join("\n"));
@@ -95,13 +92,17 @@ function toPortable(options: Subject, context: Context): Subject {
   return file.startsWith(`${home}/`) ? { ...options, file: `~${file.slice(home.length)}` } : options;
 }
 
-/** Lists exported variables too, because the next shell or CI job needs them as well. */
+/**
+ * Reminds the user to export the variables that the entries refer to. Includes variables that are already
+ * exported, because the next shell or CI job needs them as well.
+ */
 function remindOfVariables(entries: readonly string[]): readonly string[] {
   const names = new Set(entries.flatMap(listReferences));
   if (names.size === 0) return [];
   return [`Secrets are not saved. Before you run a test, export these variables: ${[...names].join(" ")}`];
 }
 
+/** Lists the parts that got no entry, and explains how to add one. */
 function describeGaps(table: ProgramTable, hasDrafts: boolean): readonly string[] {
   const unassigned = listUnassigned(table);
   const [first] = unassigned;
@@ -123,4 +124,12 @@ function locateSchema({ directory, installDirectory }: Context): string | undefi
   );
   const path = paths.find((candidate) => isWithin(candidate, directory) && existsSync(candidate));
   return path === undefined ? undefined : `./${relative(directory, path)}`;
+}
+
+function describeAdditions(
+  added: readonly string[],
+  { isNewFile }: { readonly isNewFile: boolean },
+): string[] {
+  if (added.length > 0) return [`Added to ${CONFIG_FILE}:`, ...added.map((line) => `  ${line}`)];
+  return [isNewFile ? `Created ${CONFIG_FILE}, without entries.` : `${CONFIG_FILE} is unchanged.`];
 }

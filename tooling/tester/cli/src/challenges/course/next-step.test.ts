@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { type Metrics, PARTS } from "@gossip-glomers/challenges";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
-import { findLastMissedPart, planNextStep } from "./next-step.ts";
+import { findLastMissedPart } from "./course-order.ts";
+import { planNextStep } from "./next-step.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "glomers-next-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -1,105 +1,39 @@
-/** The path through the challenges: which part follows which, and the command that leads there. */
-import { dirname, join, relative } from "node:path";
+/**
+ * Plans how the user moves on to another part: by staying in this folder, entering another, or creating a
+ * node. `format-step.ts` turns the resulting `Step` into a command.
+ */
+import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { gradeRun, type Metrics, PARTS, type Part } from "@gossip-glomers/challenges";
-import { shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
-import { toOperand } from "@gossip-glomers/host/build/launch";
+import type { Part } from "@gossip-glomers/challenges";
+import { toSubjectArguments } from "@gossip-glomers/engine";
 import { findRepository } from "@gossip-glomers/host/files/project-files";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
 import { listTemplateFiles } from "@gossip-glomers/programs/find/discovery/template";
 import { Folder } from "@gossip-glomers/programs/find/folder";
 import type { BuiltProgram } from "@gossip-glomers/programs/resolve-program";
-import type { TemplateName } from "@gossip-glomers/programs/templates";
-import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { getGoal, getWorkload } from "@gossip-glomers/runner/parts/part-options";
 import type { Context } from "../../terminal/context.ts";
-import { getCliNameIn } from "../../terminal/detect-cli-name.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
-import { isInWorkspace } from "../assign/solutions.ts";
+import { isInWorkspace } from "../assign/workspace.ts";
 import type { ChallengesOptions } from "../command-options.ts";
+import { findNextPart } from "./course-order.ts";
+import { formatStep, type Step, type Surroundings } from "./format-step.ts";
 
-type Surroundings = Pick<Context, "directory" | "entryPoint" | "env" | "output">;
-
-/** The official parts, in the order of the challenges' pages. */
-export const COURSE: readonly Part[] = PARTS.filter(({ limit }) => limit !== null);
-
-export function findFirstPart(workload: string): Part | undefined {
-  return COURSE.find((part) => getWorkload(part) === workload);
-}
-
-/**
- * Returns the command that runs a part in a node's folder. Adds `--watch` only if the output is a terminal,
- * because a pipe's reader waits for the command to end.
- *
- * @param folder - as the user would type it
- */
-export function buildLoopCommand(part: Part, folder: string, context: Surroundings): string {
-  return `${formatCd(folder)} && ${formatCommand(getCliNameIn(folder, context), listLoopWords(part, context))}`;
-}
-
-/** @param folder - the absolute path of the command's working directory */
-export function formatCommandIn(folder: string, words: readonly string[], context: Surroundings): string {
-  const path = relative(context.directory, folder);
-  if (path === "") return formatCommand(getCliName(), words);
-  return `${formatCd(path)} && ${formatCommand(getCliNameIn(path, context), words)}`;
-}
-
-export function formatCd(folder: string): string {
-  return `cd ${shellQuote(toOperand(folder))}`;
-}
-
-function formatCommand(cliName: string, words: readonly string[]): string {
-  return [cliName, ...words.map(shellQuote)].join(" ");
-}
-
-function listLoopWords(part: Part, { output }: Surroundings): readonly string[] {
-  return ["challenges", part.id, ...(output.interactive ? ["--watch"] : [])];
-}
-
-/** What the user must do to start working on a part. `folder` is an absolute path. */
-export type Step = { readonly part: Part } & (
-  | { readonly kind: "stay"; readonly words: readonly string[] }
-  | { readonly kind: "enter"; readonly folder: string }
-  | { readonly kind: "create"; readonly folder: string; readonly template: TemplateName }
-  | { readonly kind: "name program" }
-);
-
-export function formatStep(step: Step, context: Surroundings): string {
-  switch (step.kind) {
-    case "stay":
-      return formatCommand(getCliName(), [...listLoopWords(step.part, context), ...step.words]);
-    case "enter":
-      return buildLoopCommand(step.part, relative(context.directory, step.folder) || ".", context);
-    case "create":
-      return formatCommand(getCliName(), listCreateWords(step, context));
-    case "name program":
-      return `${getCliName()} challenges ${step.part.id} --bin YOUR_PROGRAM`;
-  }
-}
-
-export function listCreateWords(
-  { part, folder, template }: Extract<Step, { kind: "create" }>,
-  { directory }: Surroundings,
-): readonly string[] {
-  const templateWords = template === "library" ? ["--library"] : ["--lang", template];
-  const operand = toOperand(relative(directory, folder) || ".");
-  return ["new", operand, ...templateWords, "-w", getWorkload(part), "--empty"];
-}
-
+/** A part, and the command that starts it. */
 export interface NextStep {
   readonly part: Part;
   readonly command: string;
 }
 
 /** The arguments that we copy from the current command into the suggested next command. */
-export interface SharedWords {
+export interface SharedArguments {
   /** `--store` with its value, unless it is the default. */
   readonly store: readonly string[];
   /** The arguments after `--`. */
   readonly args: readonly string[];
 }
 
-export function listSharedWords({ store, flags }: ChallengesOptions): SharedWords {
+export function getSharedArguments({ store, flags }: ChallengesOptions): SharedArguments {
   return { store: store === "store" ? [] : ["--store", store], args: flags.args };
 }
 
@@ -107,7 +41,7 @@ export function listSharedWords({ store, flags }: ChallengesOptions): SharedWord
 export function planNextStep(
   passed: Part,
   program: Pick<BuiltProgram, "entry" | "origin" | "path">,
-  shared: SharedWords,
+  shared: SharedArguments,
   context: Surroundings,
 ): NextStep | null {
   const next = findNextPart(passed);
@@ -120,78 +54,54 @@ export function planStep(
   passed: Part,
   next: Part,
   program: Pick<BuiltProgram, "entry" | "origin" | "path">,
-  shared: SharedWords,
+  shared: SharedArguments,
   context: Surroundings,
 ): Step {
-  const words = listNextWords(passed, next, program, shared, context);
+  const words = listStayArguments(passed, next, program, shared, context);
   return words === null ? planStart(next, program.path, context) : { kind: "stay", part: next, words };
-}
-
-/**
- * Walks through the workload's parts after `part` for as long as `metrics` misses their limits. Returns the
- * last part reached. For example, given 3d, returns 3e if the node misses the limits of 3e too.
- */
-export function findLastMissedPart(part: Part, metrics: Metrics): Part {
-  const next = findNextPart(part);
-  if (next === undefined || getWorkload(next) !== getWorkload(part)) return part;
-  const { missed } = gradeRun(next, true, metrics);
-  return missed.some((requirement) => next.limit?.includes(requirement))
-    ? findLastMissedPart(next, metrics)
-    : part;
-}
-
-export function findNextPart(part: Part): Part | undefined {
-  return listLaterParts(part)[0];
-}
-
-export function listLaterParts(part: Part): readonly Part[] {
-  return COURSE.slice(COURSE.indexOf(toOfficialPart(part)) + 1);
-}
-
-/** Maps a variant with partitions, such as 3d+f, to its official part. */
-export function toOfficialPart({ id }: Part): Part {
-  const part = COURSE.find((official) => official.id === id.replace("+f", ""));
-  if (part === undefined) throw new Error(`${id} is the variant of no official part`);
-  return part;
 }
 
 /**
  * Returns the command-line options for running `next`. Returns null if this folder has no program for that
  * part.
  */
-function listNextWords(
+function listStayArguments(
   passed: Part,
   next: Part,
   { entry, origin }: Pick<BuiltProgram, "entry" | "origin">,
-  { store, args }: SharedWords,
+  { store, args }: SharedArguments,
   context: Surroundings,
 ): readonly string[] | null {
-  const own = findOwnProgram(next, context);
-  const isSameWorkload = getWorkload(next) === getWorkload(passed);
-  if (own === "not searched") {
-    // Leave the choice to the next command. But a project from `glomers new` serves only one workload.
-    if (isSameWorkload) return [...store, ...(args.length > 0 ? ["--", ...args] : [])];
-    return listTemplateFiles(context.directory).length > 0 ? null : store;
+  const defaultProgram = findDefaultProgram(next, context);
+  if (getWorkload(next) !== getWorkload(passed)) {
+    // A project from `glomers new` serves only one workload. In another large project, let the next command search.
+    if (defaultProgram === "not searched")
+      return listTemplateFiles(context.directory).length > 0 ? null : store;
+    return defaultProgram === null ? null : store;
   }
-  const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
-  if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
+
+  const withoutProgram = [...store, ...prependTerminator(args)];
+  const withProgram = [...toSubjectArguments(entry), ...store, ...prependTerminator(entry.args)];
+  if (defaultProgram === "not searched") return withoutProgram;
+  if (defaultProgram === null) return withProgram;
+  if (defaultProgram === "unclear" || defaultProgram.entry.file !== entry.file) return store;
   // Omit `--bin` or `--module` if glomers already remembers this program. Passing the flag would save the
   // program for the next part too. We have already printed an undo command, and it would miss that new entry.
-  const isRemembered = isSameProgram && own.origin === "remembered" && isDeepStrictEqual(own.entry, entry);
-  const needsOptions = own === null || (origin === "named" && !isRemembered);
-  const finalArgs = needsOptions ? entry.args : args;
-  return [
-    ...(needsOptions ? toSubjectArguments(entry) : []),
-    ...store,
-    ...(finalArgs.length > 0 ? ["--", ...finalArgs] : []),
-  ];
+  const isRemembered =
+    defaultProgram.origin === "remembered" && isDeepStrictEqual(defaultProgram.entry, entry);
+  return origin === "named" && !isRemembered ? withProgram : withoutProgram;
+}
+
+function prependTerminator(programArgs: readonly string[]): readonly string[] {
+  return programArgs.length > 0 ? ["--", ...programArgs] : [];
 }
 
 /**
- * Returns the program that `glomers challenges` would run for this part in this folder. Returns null if the
- * program was guessed without any evidence. A hint is not worth searching a large project.
+ * Returns the program that `glomers challenges` would run for this part in this folder. Returns null if there
+ * is none, or if it was guessed without any evidence. Does not search a large project, because that would
+ * take too long for a mere suggestion.
  */
-function findOwnProgram(
+function findDefaultProgram(
   part: Part,
   place: Pick<Context, "directory" | "env">,
 ): ChosenProgram | "unclear" | "not searched" | null {
@@ -220,8 +130,8 @@ export function planStart(part: Part, program: string, context: Surroundings): S
   if (findTemplateLanguage(folder) !== null) return { kind: "enter", part, folder };
   const repository = findRepository(context.directory);
   if (repository !== null) {
-    const own = findOwnProgram(part, { ...context, directory: repository });
-    if (own !== null && own !== "not searched") return { kind: "enter", part, folder: repository };
+    const found = findDefaultProgram(part, { ...context, directory: repository });
+    if (found !== null && found !== "not searched") return { kind: "enter", part, folder: repository };
   }
   const { language: template } = identifyProgram(program);
   return template === null ? { kind: "name program", part } : { kind: "create", part, folder, template };

@@ -4,7 +4,7 @@ import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
 import { getPart } from "../results.fixture.ts";
-import { COURSE } from "./next-step.ts";
+import { COURSE } from "./course-order.ts";
 import { renderEnding, renderMaelstromSteps, renderSummary } from "./render-course.ts";
 
 const output = createRecordedOutput({ interactive: true });

@@ -12,7 +12,8 @@ import { layOutCommand } from "../../terminal/command-layout.ts";
 import type { Context, Output } from "../../terminal/context.ts";
 import { identifyProgram } from "../assign/folder-node.ts";
 import { renderProse } from "../print/render-task.ts";
-import { COURSE, formatCd } from "./next-step.ts";
+import { COURSE } from "./course-order.ts";
+import { formatCd } from "./format-step.ts";
 
 type Screen = Pick<Output, "columns" | "colours" | "interactive">;
 type Installation = Pick<Context, "installDirectory"> & { readonly output: Screen };

@@ -1,4 +1,7 @@
-/** Renders the text that interactive watch mode adds below each round's report. */
+/**
+ * Renders the text that interactive watch mode adds below each round's report. A round is one rerun of the
+ * tests.
+ */
 import { relative } from "node:path";
 import { createStyle, escapeControls } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../terminal/context.ts";
@@ -15,7 +18,11 @@ type Shell = Pick<Context, "directory" | "installDirectory" | "output">;
 
 const KEY_SEPARATOR = "   ";
 
-/** @param isNewPart - whether this is the first round of the part */
+/**
+ * Renders the task's goal while the part fails, and the key idea and the next part once it passes.
+ *
+ * @param isNewPart - whether this is the first round of the part
+ */
 export function renderStage(stage: Stage, isNewPart: boolean, shell: Shell): readonly string[] {
   const { part, hasPassed, solved, sourceFile, isAtEnd, nextStep } = stage;
   const { output } = shell;
@@ -35,19 +42,29 @@ export function renderStage(stage: Stage, isNewPart: boolean, shell: Shell): rea
 
 /** Renders the prompt at the bottom of the screen while watch mode is idle. */
 export function renderPrompt(stage: Stage, keys: readonly Key[], shell: Shell): string {
-  const { columns, colours } = shell.output;
-  const { bold } = createStyle(colours).palette;
-  const lines = ["", describeNextAction(stage, shell)];
-  let width = Number.POSITIVE_INFINITY;
-  // Wrap lines between shortcuts, never between a key and its label.
-  for (const { key, label } of keys) {
-    const length = `[${key}] ${label}`.length;
-    const fits = width + KEY_SEPARATOR.length + length <= columns;
-    const start = fits ? `${lines.pop()}${KEY_SEPARATOR}` : "";
-    lines.push(`${start}${bold(`[${key}]`)} ${label}`);
-    width = fits ? width + KEY_SEPARATOR.length + length : length;
+  const { bold } = createStyle(shell.output.colours).palette;
+  const keyLines = wrapKeys(keys, shell.output.columns).map((row) =>
+    row.map(({ key, label }) => `${bold(`[${key}]`)} ${label}`).join(KEY_SEPARATOR),
+  );
+  return ["", describeNextAction(stage, shell), ...keyLines].join("\n");
+}
+
+/** Splits the shortcuts into rows that fit the terminal, so that no line break separates a key from its label. */
+function wrapKeys(keys: readonly Key[], columns: number): readonly (readonly Key[])[] {
+  const rows: Key[][] = [];
+  let rowWidth = 0;
+  for (const shortcut of keys) {
+    const width = `[${shortcut.key}] ${shortcut.label}`.length;
+    const row = rows.at(-1);
+    if (row !== undefined && rowWidth + KEY_SEPARATOR.length + width <= columns) {
+      row.push(shortcut);
+      rowWidth += KEY_SEPARATOR.length + width;
+    } else {
+      rows.push([shortcut]);
+      rowWidth = width;
+    }
   }
-  return lines.join("\n");
+  return rows;
 }
 
 function describeNextAction({ hasPassed, sourceFile, nextStep }: Stage, shell: Shell): string {

@@ -4,7 +4,8 @@ import type { Part } from "@gossip-glomers/challenges";
 import type { Context } from "../../terminal/context.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
 import { listEntries, listSolvedIds } from "../progress.ts";
-import { COURSE, listLaterParts, locateNodeFolder } from "./next-step.ts";
+import { COURSE, listLaterParts } from "./course-order.ts";
+import { locateNodeFolder } from "./next-step.ts";
 
 export interface Route {
   /** Undefined if no part is left to solve. */

@@ -13,9 +13,12 @@ import { listAssignments, type ProgramTable } from "../assign/assign-programs.ts
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import { sortByPart } from "../run/tabulate.ts";
-import { COURSE, listSharedWords, planStep, type Step, toOfficialPart } from "./next-step.ts";
+import { COURSE, toOfficialPart } from "./course-order.ts";
+import type { Step } from "./format-step.ts";
+import { getSharedArguments, planStep } from "./next-step.ts";
 import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "./route.ts";
 
+/** The user's position in the course, and the steps that watch mode offers from there. */
 export interface Stage {
   /** The official part that the user is working on. */
   readonly part: Part;
@@ -59,12 +62,12 @@ export async function readStage(
   const solved = listSolvedParts(path, passed, options.store, context);
   const laterParts = listOpenLaterParts(part, path, options.store, context);
   const route = planRoute(laterParts);
-  const skipped = COURSE.slice(0, COURSE.indexOf(part)).find((other) => !solved.includes(other));
-  const afterOwnLimits = hasLimits(part) ? laterParts.find((other) => !hasLimits(other)) : undefined;
+  const firstUnsolvedEarlier = COURSE.slice(0, COURSE.indexOf(part)).find((other) => !solved.includes(other));
+  const firstWithoutLimits = hasLimits(part) ? laterParts.find((other) => !hasLimits(other)) : undefined;
   function planStepTo(next: Part | undefined): Step | null {
     if (next === undefined) return null;
     try {
-      return planStep(part, next, { entry, origin, path }, listSharedWords(options), context);
+      return planStep(part, next, { entry, origin, path }, getSharedArguments(options), context);
     } catch (error) {
       // Ignore an invalid `glomers.json`, which the round has already reported.
       if (error instanceof OptionError) return null;
@@ -78,8 +81,8 @@ export async function readStage(
     sourceFile: findSourceFile(program, path),
     isAtEnd: hasPassed && laterParts.length === 0,
     nextStep: hasPassed ? planStepTo(route.next) : null,
-    skipStep: planStepTo(hasPassed ? route.afterLimits : afterOwnLimits),
-    backStep: planStepTo(skipped),
+    skipStep: planStepTo(hasPassed ? route.afterLimits : firstWithoutLimits),
+    backStep: planStepTo(firstUnsolvedEarlier),
   };
 }
 

@@ -12,7 +12,8 @@ import { type WatchedCommand, watchAndRepeat } from "../../watch/watch.ts";
 import type { ProgramTable } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { HINT_COUNT, renderHintText, renderLastHintNote, renderTaskText } from "../print/render-task.ts";
-import { formatCommandIn, formatStep, listCreateWords, listSharedWords, type Step } from "./next-step.ts";
+import { formatCommandIn, formatStep, listCreateArguments, type Step } from "./format-step.ts";
+import { getSharedArguments } from "./next-step.ts";
 import { renderCourseList } from "./render-course.ts";
 import { type Key, renderPrompt, renderStage } from "./render-stage.ts";
 import { readStage, type Stage } from "./stage.ts";
@@ -27,6 +28,10 @@ interface Action extends Key {
   readonly perform: () => Effect | Promise<Effect>;
 }
 
+/**
+ * What watch mode does after a key press: rerun the tests, stop watching this part, or (null) wait for
+ * another key.
+ */
 type Effect = "repeat" | "stop" | null;
 
 export function watchCourse(
@@ -67,12 +72,12 @@ class CourseWatch {
     const code = await watchAndRepeat(command, this.#context, (round, signal) => this.#prompt(round, signal));
     const step = this.#chosenStep;
     if (step === null) {
-      this.#printWayBack();
+      this.#printResumeCommand();
       return code;
     }
     // Pass `--store` on when switching folders, because progress tracking expects every folder to use the
     // same store name.
-    const words = step.kind === "stay" ? step.words : listSharedWords(this.#options).store;
+    const words = step.kind === "stay" ? step.words : getSharedArguments(this.#options).store;
     const args = ["challenges", step.part.id, "--watch", ...words];
     const directory = "folder" in step ? step.folder : this.#context.directory;
     const shellDirectory = this.#shell.directory;
@@ -108,7 +113,7 @@ class CourseWatch {
       actions.push({
         key: "n",
         label: `next part (${nextStep.part.id})`,
-        perform: () => this.#take(nextStep),
+        perform: () => this.#takeStep(nextStep),
       });
     if (!hasPassed) actions.push(this.#createHintAction(part));
     actions.push(
@@ -117,9 +122,17 @@ class CourseWatch {
       { key: "r", label: "run again", perform: () => "repeat" },
     );
     if (skipStep !== null)
-      actions.push({ key: "s", label: `skip to ${skipStep.part.id}`, perform: () => this.#take(skipStep) });
+      actions.push({
+        key: "s",
+        label: `skip to ${skipStep.part.id}`,
+        perform: () => this.#takeStep(skipStep),
+      });
     if (backStep !== null)
-      actions.push({ key: "b", label: `back to ${backStep.part.id}`, perform: () => this.#take(backStep) });
+      actions.push({
+        key: "b",
+        label: `back to ${backStep.part.id}`,
+        perform: () => this.#takeStep(backStep),
+      });
     return [...actions, { key: "q", label: "quit", perform: () => "stop" }];
   }
 
@@ -151,7 +164,7 @@ class CourseWatch {
     return null;
   }
 
-  async #take(step: Step): Promise<Effect> {
+  async #takeStep(step: Step): Promise<Effect> {
     const { output } = this.#context;
     if (step.kind === "name program") {
       const advice = `Challenge ${step.part.id} needs another program. Quit, and name it:`;
@@ -160,7 +173,7 @@ class CourseWatch {
     if (step.kind === "create") {
       // Print only errors, because the next round clears the screen anyway.
       const quiet: Context = { ...this.#shell, output: { ...output, print: () => {} } };
-      const code = await this.#tools.runCommand(listCreateWords(step, this.#shell), quiet);
+      const code = await this.#tools.runCommand(listCreateArguments(step, this.#shell), quiet);
       if (code !== exitCode.valid) return null;
     }
     // Stop watching this part. `run` then starts watching the chosen one.
@@ -172,7 +185,7 @@ class CourseWatch {
    * Prints the command that resumes this part, because the one in the shell's history would restart at the
    * original part.
    */
-  #printWayBack(): void {
+  #printResumeCommand(): void {
     const { directory, argv, programArgs, output } = this.#context;
     const words = [...argv, ...(programArgs.length > 0 ? ["--", ...programArgs] : [])];
     output.print(

@@ -11,8 +11,8 @@ it("latencies are measured in real time by test, which remembers no --bin", () =
   const directory = createProject({ "node.mjs": "#!/usr/bin/env node\n" });
   const subject = { kind: "module", file: "node.mjs", args: ["--tree"] } as const;
   const program = { subject, path: join(directory, "node.mjs"), language: JAVASCRIPT_LANGUAGE };
-  const sharedWords = { store: ["--store", "my runs"], args: [] };
-  expect(buildRealTimeCommand(part, program, sharedWords, directory)).toBe(
+  const sharedArguments = { store: ["--store", "my runs"], args: [] };
+  expect(buildRealTimeCommand(part, program, sharedArguments, directory)).toBe(
     `glomers test ${part.args} --store 'my runs' --bin node.mjs -- --tree`,
   );
 });

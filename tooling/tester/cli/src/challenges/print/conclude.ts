@@ -1,6 +1,6 @@
 /**
- * Decides what the last lines of `challenges` say: the verdict, and what to do next. `render-conclusion.ts`
- * words them and lays them out.
+ * Decides the content of the *conclusion*, the last lines that `challenges` prints: the verdict, and what to
+ * do next. `render-conclusion.ts` turns it into text.
  */
 
 import { limitsLatency, type Part, type RunName } from "@gossip-glomers/challenges";
@@ -14,15 +14,14 @@ import { offerVirtualTime } from "../../program/virtual-time-advice.ts";
 import type { Context } from "../../terminal/context.ts";
 import { getRequiredOptions, listSweepOffers, type SweepOffer } from "../../terminal/sweep-offer.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
+import { findLastMissedPart, toOfficialPart } from "../course/course-order.ts";
+import type { Step } from "../course/format-step.ts";
 import {
-  findLastMissedPart,
-  listSharedWords,
+  getSharedArguments,
   type NextStep,
   planNextStep,
   planStep,
-  type SharedWords,
-  type Step,
-  toOfficialPart,
+  type SharedArguments,
 } from "../course/next-step.ts";
 import { listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
 import type { DecidedPart, PartResult, Report } from "../part-result.ts";
@@ -32,24 +31,28 @@ export interface PassConclusion {
   /** Set if the program met latency limits only in virtual time. */
   readonly realTime: { readonly isCloseToLimit: boolean; readonly command: string | null } | null;
   readonly sweeps: readonly SweepOffer[];
-  /** Null in watch mode, where a key leads to the next part. */
+  /** Null in interactive watch mode, where the user presses a key to move to the next part. */
   readonly course: CoursePosition | null;
 }
 
 export interface CoursePosition {
   /** The last official part that passed. */
   readonly passed: Part;
-  /** The absolute path of its node. */
+  /** The absolute path of the program that passed it. */
   readonly program: string;
   /** Null unless the output is a terminal. */
   readonly solved: readonly Part[] | null;
   /** Null if no later part is left to solve. */
   readonly next: Step | null;
-  /** The step past `next`, if that part has performance limits and may be skipped. */
+  /** How to skip `next`. Set only if that part has performance limits, which makes it optional. */
   readonly skip: Step | null;
 }
 
-/** @param last - the last of `parts`, which have all passed */
+/**
+ * Decides the conclusion after all parts have passed.
+ *
+ * @param last - the last of `parts`
+ */
 export function concludePass(
   tested: TestedProgram,
   parts: readonly Part[],
@@ -75,7 +78,7 @@ function locateInCourse(
 ): CoursePosition {
   const { next, afterLimits } = planRoute(listOpenLaterParts(last, program.path, options.store, context));
   const planStepTo = (part: Part | undefined): Step | null =>
-    part === undefined ? null : planStep(last, part, program, listSharedWords(options), context);
+    part === undefined ? null : planStep(last, part, program, getSharedArguments(options), context);
   const justPassed = isFullTest(options) ? parts : [];
   const showsProgress = context.output.interactive;
   return {
@@ -88,26 +91,26 @@ function locateInCourse(
 }
 
 function offerRealTime(
-  { program, attempts }: TestedProgram,
+  { program, partResults }: TestedProgram,
   parts: readonly Part[],
   options: ChallengesOptions,
   { directory }: Context,
 ): PassConclusion["realTime"] {
   const limited = parts.findLast(limitsLatency);
   if (program.subject.kind !== "module" || limited === undefined) return null;
-  if (hasRunInRealTime(attempts.get(limited.id))) return null;
+  if (hasRunInRealTime(partResults.get(limited.id))) return null;
   return {
-    isCloseToLimit: parts.some(({ id }) => isCloseToLimit(attempts.get(id))),
-    command: buildRealTimeCommand(limited, program, listSharedWords(options), directory),
+    isCloseToLimit: parts.some(({ id }) => isCloseToLimit(partResults.get(id))),
+    command: buildRealTimeCommand(limited, program, getSharedArguments(options), directory),
   };
 }
 
-function isCloseToLimit(attempt: PartResult | undefined): boolean {
-  return attempt?.kind === "decided" && describeCloseVerdict(attempt.verdict).length > 0;
+function isCloseToLimit(result: PartResult | undefined): boolean {
+  return result?.kind === "decided" && describeCloseVerdict(result.verdict).length > 0;
 }
 
-function hasRunInRealTime(attempt: PartResult | undefined): boolean {
-  return attempt?.kind === "decided" && (attempt.movedRuns ?? []).some(({ run }) => run === "official");
+function hasRunInRealTime(result: PartResult | undefined): boolean {
+  return result?.kind === "decided" && (result.movedRuns ?? []).some(({ run }) => run === "official");
 }
 
 /**
@@ -118,7 +121,7 @@ function hasRunInRealTime(attempt: PartResult | undefined): boolean {
 export function buildRealTimeCommand(
   part: Part,
   { subject, path, language }: Pick<BuiltProgram, "subject" | "path" | "language">,
-  { store }: SharedWords,
+  { store }: SharedArguments,
   directory: string,
 ): string | null {
   const bin = language?.suggestProcess({ subject, path }, directory);
@@ -136,7 +139,7 @@ interface Failure {
   readonly isBrief: boolean;
   /** Whether the part's report was printed. */
   readonly isExplained: boolean;
-  readonly sharedWords: SharedWords;
+  readonly sharedArguments: SharedArguments;
 }
 
 /** Why a part failed: one of its runs, or an error that kept it from running to its end. */
@@ -150,14 +153,17 @@ export interface FailureConclusion {
   readonly reason: FailureReason | null;
   readonly notes: readonly string[];
   readonly virtualTimeOffer: string | null;
-  /** The next part, if the user may skip this one. In watch mode, a key leads there. */
+  /**
+   * The next part, if the user may skip this one. It is "by key" in interactive watch mode, which has a key
+   * for skipping.
+   */
   readonly skip: NextStep | "by key" | null;
   readonly offersHint: boolean;
-  /** The printed report, whose links follow the verdict. */
+  /** The report that was printed, if any. The conclusion lists its links after the verdict. */
   readonly report: Report | undefined;
 }
 
-/** Concludes a part that has not passed. */
+/** Decides the conclusion for a part that has not passed. */
 export async function concludeFailure(
   program: BuiltProgram,
   failure: Failure,
@@ -189,11 +195,11 @@ function findReason({ test, decided, isBrief }: Failure): FailureReason | null {
 /** A part may be skipped if its results are correct, and only a performance limit was missed. */
 function planSkip(
   program: BuiltProgram,
-  { result, test, decided, sharedWords }: Failure,
+  { result, test, decided, sharedArguments }: Failure,
   context: Context,
 ): FailureConclusion["skip"] {
   if (test.findings[0]?.kind !== "missed-limit" || decided?.report.status !== "valid") return null;
   const lastMissed = findLastMissedPart(result.part, new Map(decided.verdict.metrics));
-  const next = planNextStep(lastMissed, program, sharedWords, context);
+  const next = planNextStep(lastMissed, program, sharedArguments, context);
   return next !== null && context.watch?.hasKeys ? "by key" : next;
 }

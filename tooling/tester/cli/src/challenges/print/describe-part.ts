@@ -39,6 +39,8 @@ export function describePart(
   }
   const { shortfalls, environmentProblem } = result.verdict;
   const findings = [...result.report.findings];
+  // A part can fail without an error finding, for example by missing a limit. Add a finding that gives the
+  // reason.
   const isExplained = verdict === "passed" || findings.some(({ severity }) => severity === "error");
   if (!isExplained)
     findings.unshift({

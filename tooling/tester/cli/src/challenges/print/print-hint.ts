@@ -6,9 +6,9 @@ import { getCliName } from "@gossip-glomers/runner/cli-name";
 import type { Context } from "../../terminal/context.ts";
 import { type ExitCode, exitCode } from "../../terminal/exit-code.ts";
 import { createProgramTable } from "../assign/assign-programs.ts";
-import { findChallenges } from "../assign/solutions.ts";
+import { findChallenges } from "../assign/select-parts.ts";
 import type { ChallengesOptions } from "../command-options.ts";
-import { toOfficialPart } from "../course/next-step.ts";
+import { toOfficialPart } from "../course/course-order.ts";
 import { readProgress } from "../progress.ts";
 import { buildHintCommand, HINT_COUNT, renderHint } from "./render-task.ts";
 

@@ -25,7 +25,8 @@ import {
   type ProgramTable,
 } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
-import { formatStep, type NextStep, planStart } from "../course/next-step.ts";
+import { formatStep } from "../course/format-step.ts";
+import { type NextStep, planStart } from "../course/next-step.ts";
 import { describeProgress } from "../course/render-course.ts";
 import { listSolvedParts } from "../course/route.ts";
 import { type FolderResult, type Progress, readProgress } from "../progress.ts";
@@ -41,7 +42,6 @@ export async function printList(
   folder: Folder,
   context: Context,
 ): Promise<ExitCode> {
-  const { output } = context;
   const parts =
     choices === null
       ? PARTS.filter(({ id }) => options.ids.includes(id))
@@ -49,50 +49,74 @@ export async function printList(
   const progress = options.solutions
     ? NO_PROGRESS
     : await readProgress(parts, choices ?? new Map(), options.store, context);
-  const { elsewhere } = progress;
-  const [first, ...others] = parts;
-  const isOneTask = first !== undefined && first.limit !== null && others.length === 0 && !options.solutions;
-  // If we show a single task, ignore nodes written for other challenges. We then suggest creating a new node.
-  // If we show several parts, the table lists whichever program would run.
-  const borrowedIds = isOneTask ? listBorrowedIds(choices ?? new Map(), progress.statuses) : [];
-  const table = choices && withoutPrograms(choices, borrowedIds);
-  const statuses = new Map([...progress.statuses].filter(([id]) => !borrowedIds.includes(id)));
-  const start = table && planNewChallenge(table, elsewhere, folder, context);
-  const hasTable = table !== null && options.flags.named === null;
+  const listing = { table: choices, progress, options, folder };
+  const [first] = parts;
+  const isOneTask = parts.length === 1 && first !== undefined && first.limit !== null && !options.solutions;
+  const paragraphs = isOneTask
+    ? renderOneTask(first, listing, context)
+    : renderOverview(parts, listing, context);
+  context.output.print(paragraphs.filter((paragraph) => paragraph !== "").join("\n\n"));
+  return exitCode.valid;
+}
+
+interface Listing {
+  /** Null if the folder contains no user program. */
+  readonly table: ProgramTable | null;
+  readonly progress: Progress;
+  readonly options: ChallengesOptions;
+  readonly folder: Folder;
+}
+
+/** Returns the paragraphs for a single part: its program, its results in subfolders, and its task. */
+function renderOneTask(part: Part, listing: Listing, context: Context): readonly string[] {
+  const { progress, options, folder } = listing;
+  // Ignore a node that was written for another challenge, so that we suggest creating a new node.
+  const ignoredIds = listIdsWithUnrelatedNode(listing.table ?? new Map(), progress.statuses);
+  const table = listing.table && withoutPrograms(listing.table, ignoredIds);
+  const statuses = new Map([...progress.statuses].filter(([id]) => !ignoredIds.includes(id)));
+  const start = table && planNewChallenge(table, progress.elsewhere, folder, context);
 
   const paragraphs: string[] = [];
-  if (isOneTask) {
-    const hasCandidates =
-      table !== null && listAssignments(table).length + listOpenQuestions(table).length > 0;
-    if (hasTable && hasCandidates) paragraphs.push(renderTable(table, statuses));
-    paragraphs.push(
-      renderElsewhere(elsewhere),
-      renderTask(first, statuses.get(first.id), output, start?.command),
-    );
-  } else {
-    if (hasTable) paragraphs.push(renderTable(table, statuses));
-    // When listing a whole repository, print only the table, so that the output fits on one screen.
-    if (!hasTable || options.hasParts) paragraphs.push(renderParts(parts, output, statuses));
-    const isNewChallenge = start?.part.id === first?.id;
-    const advice = [
-      ...explainChanged(statuses, output),
-      ...(output.interactive && table !== null ? describeCourse(table, options.store, context) : []),
-      ...(hasTable && !isNewChallenge ? adviseOnGaps(table) : []),
-      ...offerFirstOpenTask(parts, { statuses, elsewhere }),
-    ];
-    if (start !== null)
-      advice.push(layOutCommand(`To begin challenge ${start.part.id}: ${start.command}`, output));
-    paragraphs.push(renderElsewhere(elsewhere), advice.join("\n"));
+  if (table !== null && options.flags.named === null) {
+    const hasCandidates = listAssignments(table).length > 0 || listOpenQuestions(table).length > 0;
+    if (hasCandidates) paragraphs.push(renderTable(table, statuses));
   }
-  output.print(paragraphs.filter((paragraph) => paragraph !== "").join("\n\n"));
-  return exitCode.valid;
+  paragraphs.push(renderElsewhere(progress.elsewhere));
+  paragraphs.push(renderTask(part, statuses.get(part.id), context.output, start?.command));
+  return paragraphs;
+}
+
+/** Returns the paragraphs for several parts: their programs, their results, and what to do next. */
+function renderOverview(
+  parts: readonly Part[],
+  { table, progress, options, folder }: Listing,
+  context: Context,
+): readonly string[] {
+  const { output } = context;
+  const { statuses, elsewhere } = progress;
+  const start = table && planNewChallenge(table, elsewhere, folder, context);
+  const showsTable = table !== null && options.flags.named === null;
+
+  const paragraphs: string[] = [];
+  if (showsTable) paragraphs.push(renderTable(table, statuses));
+  // When listing a whole repository, print only the table, so that the output fits on one screen.
+  if (!showsTable || options.hasParts) paragraphs.push(renderParts(parts, output, statuses));
+
+  const advice = [...explainChanged(statuses, output)];
+  if (output.interactive && table !== null) advice.push(...describeCourse(table, options.store, context));
+  const isNewChallenge = start?.part.id === parts[0]?.id;
+  if (showsTable && !isNewChallenge) advice.push(...adviseOnGaps(table));
+  advice.push(...offerFirstOpenTask(parts, progress));
+  if (start !== null)
+    advice.push(layOutCommand(`To begin challenge ${start.part.id}: ${start.command}`, output));
+  return [...paragraphs, renderElsewhere(elsewhere), advice.join("\n")];
 }
 
 /**
  * Lists the parts that would run a node meant for a different challenge. This happens because any part that
  * the user names can fall back to a node from `glomers new`.
  */
-function listBorrowedIds(table: ProgramTable, statuses: Progress["statuses"]): readonly string[] {
+function listIdsWithUnrelatedNode(table: ProgramTable, statuses: Progress["statuses"]): readonly string[] {
   const ids: string[] = [];
   for (const [{ id }, choice] of table) {
     const guess = "subject" in choice ? choice.guess : null;
@@ -117,12 +141,13 @@ function planNewChallenge(
   context: Context,
 ): NextStep | null {
   const official = [...table].filter(([{ limit }]) => limit !== null);
-  const lastBegun = official.findLastIndex(
+  const lastStartedIndex = official.findLastIndex(
     ([part, choice]) =>
       "subject" in choice || choice.contenders.length > 0 || elsewhere.some(({ id }) => id === part.id),
   );
-  const begunChallenge = official[lastBegun]?.[0].challenge;
-  const [part] = official.slice(lastBegun + 1).find(([{ challenge }]) => challenge !== begunChallenge) ?? [];
+  const startedChallenge = official[lastStartedIndex]?.[0].challenge;
+  const [part] =
+    official.slice(lastStartedIndex + 1).find(([{ challenge }]) => challenge !== startedChallenge) ?? [];
   if (part === undefined) return null;
   const template = findTemplateNode(folder, context.directory);
   if (template === undefined) return null;
@@ -138,7 +163,7 @@ function findTemplateNode(folder: Folder, directory: string): string | undefined
   return below;
 }
 
-/** Until something has run, the table has no column for the status. */
+/** Omits the status column until some part has a result. */
 function renderTable(table: ProgramTable, statuses: Progress["statuses"]): string {
   const hasResults = [...statuses.values()].some((status) => status !== "not run");
   return renderProgramTable(table, hasResults ? statuses : new Map());

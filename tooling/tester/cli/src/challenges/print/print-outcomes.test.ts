@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { askWhichProgram } from "../assign/assign-programs.ts";
+import { formatProgramQuestion } from "../assign/assign-programs.ts";
 import { getPart } from "../results.fixture.ts";
-import { describePartialPass } from "./print-outcomes.ts";
+import { describePartialPass } from "./print-results.ts";
 
 it("a pass with options of `test` names those that a full pass must not have", () => {
   expect(describePartialPass(["--preempt", "5"])).toBe(
@@ -10,5 +10,5 @@ it("a pass with options of `test` names those that a full pass must not have", (
 });
 
 it("the question for a program names its part", () => {
-  expect(askWhichProgram(getPart("4"))).toBe("Which program solves challenge 4?");
+  expect(formatProgramQuestion(getPart("4"))).toBe("Which program solves challenge 4?");
 });

@@ -1,4 +1,4 @@
-/** Words and lays out the last lines of `challenges`. `conclude.ts` decides what they say. */
+/** Renders the last lines of `challenges`. `conclude.ts` decides their content. */
 
 import { nameRun, type RunName } from "@gossip-glomers/challenges";
 import { buildRepeatCommand } from "@gossip-glomers/engine";
@@ -13,7 +13,8 @@ import {
   layOutOffer,
 } from "../../terminal/command-layout.ts";
 import type { Context } from "../../terminal/context.ts";
-import { formatStep, listLaterParts } from "../course/next-step.ts";
+import { listLaterParts } from "../course/course-order.ts";
+import { formatStep } from "../course/format-step.ts";
 import {
   describeProgress,
   renderEnding,

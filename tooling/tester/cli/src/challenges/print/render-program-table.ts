@@ -9,13 +9,16 @@ interface TableLine {
   readonly ids: readonly string[];
   readonly program: string;
   readonly reason: string;
-  readonly mark: string;
+  readonly status: string;
 }
 
 /** Caps the width of the program column. A longer name overflows its cell. */
 const MAX_PROGRAM_WIDTH = 50;
 
+/** How many equally likely programs a row names. */
 const MAX_NAMED_CONTENDERS = 3;
+
+const COLUMN_GAP = "   ";
 
 export const NOT_ATTEMPTED = "not attempted";
 export const NONE_FOUND = "none found";
@@ -24,43 +27,48 @@ export const NONE_FOUND = "none found";
  * Renders the table. Consecutive parts with the same program and status share a line. That line shows the
  * first part's reason.
  *
- * @param marks - the status of each part, by id. If empty, the status column is omitted.
+ * @param statuses - the status of each part, by id. If empty, the status column is omitted.
  */
 export function renderProgramTable(
   table: ProgramTable,
-  marks: ReadonlyMap<string, string> = new Map(),
+  statuses: ReadonlyMap<string, string> = new Map(),
 ): string {
   const lines: TableLine[] = [];
   for (const [part, choice] of table) {
-    const line = { ...describePart(part, choice), mark: marks.get(part.id) ?? "" };
+    const line = { ...describePart(part, choice), status: statuses.get(part.id) ?? "" };
     const previous = lines.at(-1);
-    const isAlike = previous?.program === line.program && previous.mark === line.mark;
-    if (isAlike && ("subject" in choice || previous.reason === line.reason))
+    const isAlike = previous?.program === line.program && previous.status === line.status;
+    // Parts without a program share a line only if the reason is the same too.
+    if (isAlike && ("subject" in choice || previous.reason === line.reason)) {
       lines[lines.length - 1] = { ...previous, ids: [...previous.ids, part.id] };
-    else lines.push(line);
+    } else {
+      lines.push(line);
+    }
   }
   const cells = [
-    { parts: "Part", program: "Program", reason: "Why this program", mark: "Status" },
+    { parts: "Part", program: "Program", reason: "Why this program", status: "Status" },
     ...lines.map((line) => ({ ...line, parts: formatRange(line.ids) })),
   ];
   const partsWidth = Math.max(...cells.map(({ parts }) => parts.length));
   const widths = cells.map(({ program }) => program.length).filter((width) => width <= MAX_PROGRAM_WIDTH);
   const programWidth = Math.max(...widths);
-  const markWidth = Math.max(...cells.map(({ mark }) => mark.length));
-  const formatMark = (mark: string): string => (marks.size === 0 ? "" : `${mark.padEnd(markWidth)}   `);
-  return cells
-    .map(({ parts, program, reason, mark }) =>
-      `${parts.padEnd(partsWidth)}   ${formatMark(mark)}${program.padEnd(programWidth)}   ${reason}`.trimEnd(),
-    )
-    .join("\n");
+  const statusWidth = Math.max(...cells.map(({ status }) => status.length));
+  const rows = cells.map(({ parts, program, reason, status }) => {
+    const statusCells = statuses.size === 0 ? [] : [status.padEnd(statusWidth)];
+    return [parts.padEnd(partsWidth), ...statusCells, program.padEnd(programWidth), reason]
+      .join(COLUMN_GAP)
+      .trimEnd();
+  });
+  return rows.join("\n");
 }
 
-function describePart({ id }: Part, choice: ChosenProgram | NoChoice): Omit<TableLine, "mark"> {
+function describePart({ id }: Part, choice: ChosenProgram | NoChoice): Omit<TableLine, "status"> {
   if ("subject" in choice)
     return { ids: [id], program: formatSubject(choice.entry), reason: explainChoice(choice) };
   const { contenders } = choice;
   if (choice.isUnattempted) return { ids: [id], program: NOT_ATTEMPTED, reason: "" };
-  if (contenders.length === 0) return { ids: [id], program: NONE_FOUND, reason: offerNamesake(choice) };
+  if (contenders.length === 0)
+    return { ids: [id], program: NONE_FOUND, reason: suggestProgramByName(choice) };
   const names = contenders.map(({ candidate, args }) => {
     const variables = Object.entries(candidate.launch.options.env ?? {}).map((pair) => pair.join("="));
     return [...variables, candidate.entry, ...args].join(" ");
@@ -75,10 +83,10 @@ function describePart({ id }: Part, choice: ChosenProgram | NoChoice): Omit<Tabl
  * Suggests a program whose name matches the part. We found no handlers in it, but may simply not recognise
  * them.
  */
-function offerNamesake({ ranked }: NoChoice): string {
-  const namesake = ranked.find((program) => program.candidate.isNode && isNamedForGoal(program));
-  if (namesake === undefined) return "";
-  return `${formatSubject({ ...namesake.candidate.launch.options, args: [] })} shows no handler, so it runs only if you name it`;
+function suggestProgramByName({ ranked }: NoChoice): string {
+  const match = ranked.find((program) => program.candidate.isNode && isNamedForGoal(program));
+  if (match === undefined) return "";
+  return `${formatSubject({ ...match.candidate.launch.options, args: [] })} shows no handler, so it runs only if you name it`;
 }
 
 function formatRange(ids: readonly string[]): string {

@@ -27,7 +27,7 @@ const REFERENCES: ReadonlyMap<string, Reference> = new Map(Object.entries(worklo
 const SERVICE_NOTE =
   "Keys and values may be any JSON. With `create_if_not_exists`, a `cas` of a missing key sets it to `to`, and does not fail.";
 
-/** `challenge 3b, broadcast on five nodes` */
+/** Returns a name such as `challenge 3b, broadcast on five nodes`. */
 export function namePart({ id, what }: Part): string {
   return `challenge ${id}, ${what}`;
 }
@@ -135,7 +135,7 @@ function renderRequests(rpcs: Reference["rpcs"], screen: Screen): readonly strin
   ]);
 }
 
-/** Describes the comparisons with other parts, which are no conditions, because they only warn. */
+/** Describes the goals that compare this part with another. Missing such a goal causes only a warning. */
 function listAims({ limit }: Part): readonly string[] {
   const comparisons = (limit ?? []).filter((requirement) => "lessThanPart" in requirement);
   return comparisons.map(

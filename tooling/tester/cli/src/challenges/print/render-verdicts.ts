@@ -67,6 +67,7 @@ export function renderVerdicts(
   return [...notes, ...lines].join("\n");
 }
 
+/** Why a part has no program. */
 type Gap = "unclear" | "unattempted" | "not found";
 
 function classifyGap({ contenders, isUnattempted }: NoChoice): Gap {

@@ -1,6 +1,6 @@
 /**
- * Runs a challenge in a child process. Challenges that run in parallel need one each: in a shared process,
- * they would wait for each other's checkers and garbage collections, which would inflate their latencies.
+ * Runs a part in a child process. Parts that run in parallel need one each: in a shared process, they would
+ * wait for each other's checkers and garbage collections, which would inflate their latencies.
  *
  * The child runs the hidden command `glomers part`, and sends its progress as `Note` messages. A note may
  * also be a `Question`, which the parent answers through `sendTask`.
@@ -29,10 +29,14 @@ interface ChildTask extends PartTask {
   readonly mark: string;
 }
 
+/**
+ * The child's calls to `PartContext.isWorthShrinking` and `waitUntilAlone`. Only the parent knows about the
+ * other parts.
+ */
 type Question = "worth shrinking?" | "alone?";
 type Note = PartProgress | Question | { readonly oneTimeNote: string };
 
-/** The parent's side. */
+/** Forks the child, relays its notes, and returns its result. */
 export async function runPartInChild(
   task: PartTask,
   context: Context & PartContext,
@@ -59,7 +63,7 @@ export async function runPartInChild(
 
   killMarked(childTask.mark);
   const { code, signal } = end;
-  // The child has refused the command, as `toErrorResult` would have done in this process.
+  // The child rejected the whole command, as `toErrorResult` would have in this process. Rethrow its message.
   if (code === exitCode.badArguments) throw new OptionError(stderrTail.text.trimEnd());
   // The usual sender of SIGKILL is the kernel's out-of-memory killer.
   const cause =
@@ -69,7 +73,7 @@ export async function runPartInChild(
   return createErrorResult(`The process of part ${task.part.id} ${cause}. ${stderrTail.text}`.trimEnd());
 }
 
-/** The child's side. */
+/** Runs the part inside the child process. */
 export async function runPartForParent(context: Context): Promise<void> {
   await serveOnlyTask<ChildTask, Note, PartResult>(async (task, notify) => {
     const stopListening = interruptOnDisconnect(
@@ -89,7 +93,7 @@ export async function runPartForParent(context: Context): Promise<void> {
     };
     const notifyUser: Notify = (kind, text) =>
       kind === "one-time note" ? notify({ oneTimeNote: text }) : notifyOnStderr(kind, text);
-    // The parent has run the build command.
+    // Skip the build command, because the parent has already run it.
     const program = createProgram(task.subject, { ...context, notify: notifyUser });
     return runPart(task, program, partContext, notify).catch(toErrorResult).finally(stopListening);
   });

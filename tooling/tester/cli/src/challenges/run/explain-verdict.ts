@@ -1,20 +1,12 @@
 /**
- * Stores and reports the run that decided the verdict. Experiments and shrinking happen here, once the
- * verdict is known.
+ * Builds a part's report from the *shown run*, which is the run that decided the verdict. Experiments and
+ * shrinking happen here, once the verdict is known. `describe-valid-runs.ts` builds the report if that run
+ * has no problem.
  */
 
-import {
-  describeEnvironmentProblem,
-  findLimitWitness,
-  hasEndedInStorm,
-  type Verdict,
-} from "@gossip-glomers/challenges";
-import {
-  explainRequirementViolation,
-  type Finding,
-  hasExecution,
-  showsException,
-} from "@gossip-glomers/diagnostics";
+import { findLimitWitness, hasEndedInStorm, type Part, type Verdict } from "@gossip-glomers/challenges";
+import { explainRequirementViolation, type Finding, hasExecution } from "@gossip-glomers/diagnostics";
+import type { StoredPart } from "@gossip-glomers/engine/stored";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import {
   describeCloseVerdict,
@@ -31,14 +23,12 @@ import { findLogs } from "@gossip-glomers/runner/run/find-logs";
 import { renderEarlyHeadline } from "@gossip-glomers/runner/run/format-progress";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 import { writePartFile } from "@gossip-glomers/runner/store/part-file";
-import { writePage } from "@gossip-glomers/runner/store/write-page";
 import { SEEKING_CAUSE, SHRINKING } from "../../print/progress.ts";
 import { EMPTY_REPORT, type Report } from "../part-result.ts";
+import { describeValidRuns } from "./describe-valid-runs.ts";
 import type { ProgressListener } from "./part-progress.ts";
 import { renderFailure } from "./render-failure.ts";
-import { warnOfUnansweredRequests } from "./unanswered.ts";
-import { describeUntested } from "./untested.ts";
-import { addWarning, listException, listFindings, listWarnings, warnOfAdvisoryTest } from "./warnings.ts";
+import { addWarning } from "./warnings.ts";
 
 export function getShownRun(verdict: Verdict, runs: readonly ExecutedRun[]): ExecutedRun {
   const shown = runs.find(({ planned }) => planned.name === verdict.run);
@@ -50,80 +40,78 @@ export async function explainVerdict(
   verdict: Verdict,
   runs: readonly ExecutedRun[],
   task: PartTask,
-  { directory, interruption: { signal }, version, isWorthShrinking }: PartContext,
+  context: PartContext,
   onProgress: ProgressListener,
 ): Promise<Report> {
+  const { directory, interruption } = context;
   const shown = getShownRun(verdict, runs);
-  // The shown run is stored last, so that it is `store/latest`.
+  // Close the other runs first, so that the shown run is stored last and becomes `store/latest`.
   for (const other of runs) if (other !== shown) other.close();
   // Leave out the process run, whose warnings depend on the machine, and the run without services, whose
   // warnings are about a fault that the challenge does not have.
   const others = runs.filter(
     (other) => other !== shown && !["process", "no services"].includes(other.planned.name),
   );
-  const addCloseWarnings = (report: Report) => describeCloseVerdict(verdict).reduce(addWarning, report);
-  if (shown.evidence.problem === null && verdict.missed.length === 0)
-    return addCloseWarnings(await describeValidRuns(verdict, shown, others, task, directory, signal));
-  const { planned, evidence } = shown;
-  const outcome = verdict.outcome === "failed" ? "failed" : "not judged";
-  const { shortfalls, screenShortfalls } = verdict;
-  const part = { challenge: task.part.id, run: planned.name, outcome, shortfalls, screenShortfalls } as const;
-  // Skip the report, because it would blame the node for replies that the tester delayed.
-  if (verdict.environmentProblem?.cause === "overload") {
-    const folder = shown.save();
-    writePartFile(folder, { ...part, finding: null });
-    return { ...EMPTY_REPORT, store: displayPath(folder, directory), again: shown.run.again };
-  }
 
-  // If the smoke run failed, use a generic message. Users do not know that this run exists.
-  const shortfall = verdict.run === "smoke" ? "The test failed." : verdict.screenShortfalls.join("; ");
-  const known =
-    verdict.outcome === "failed" ? (renderEarlyHeadline(shown.run.outcome) ?? `✗ ${shortfall}`) : null;
-  onProgress({ known, text: SEEKING_CAUSE });
-  function showStep(step: number, activity: string): void {
-    onProgress({
-      known,
-      stage: SEEKING_CAUSE,
-      text: `step ${step} of 3: ${activity}`,
-      isOnlyForTerminal: true,
-    });
+  let report: Report;
+  if (shown.evidence.problem === null && verdict.missed.length === 0) {
+    report = await describeValidRuns(verdict, shown, others, task, directory, interruption.signal);
+  } else if (verdict.environmentProblem?.cause === "overload") {
+    // Skip the explanation, because it would blame the node for replies that the tester delayed.
+    const folder = shown.save();
+    writePartFile(folder, toStoredPart(task.part, verdict, null));
+    return { ...EMPTY_REPORT, store: displayPath(folder, directory), again: shown.run.again };
+  } else {
+    report = await explainFailedRun({ verdict, runs, shown, others }, task, context, onProgress);
   }
+  return describeCloseVerdict(verdict).reduce(addWarning, report);
+}
+
+interface JudgedRuns {
+  readonly verdict: Verdict;
+  readonly runs: readonly ExecutedRun[];
+  readonly shown: ExecutedRun;
+  /** The other runs whose findings belong in the report. */
+  readonly others: readonly ExecutedRun[];
+}
+
+async function explainFailedRun(
+  { verdict, runs, shown, others }: JudgedRuns,
+  task: PartTask,
+  { directory, interruption, version, isWorthShrinking }: PartContext,
+  onProgress: ProgressListener,
+): Promise<Report> {
+  const { planned, evidence } = shown;
+
   function storeWithViolation(run: CompletedRun) {
     const folder = shown.save(run);
     const violation = explainUnmetRequirement(verdict, runs, run);
+    // The report opens with the violation, unless the run's only error is a data race.
     const lead = evidence.isOnlyRace ? null : violation;
-    writePartFile(folder, { ...part, finding: outcome === "failed" ? lead : null });
+    writePartFile(folder, toStoredPart(task.part, verdict, verdict.outcome === "failed" ? lead : null));
     const hasFindings = run.outcome.kind === "judged" && run.outcome.judged.findings.length > 0;
-    const reported = lead !== null && (hasExecution(lead) || !hasFindings) ? withOnlyFinding(run, lead) : run;
-    return { folder, reported, violation, lead };
+    const needsCodeForLead = lead !== null && (hasExecution(lead) || !hasFindings);
+    return { folder, reported: needsCodeForLead ? withOnlyFinding(run, lead) : run, violation, lead };
   }
-  showStep(1, "finding the lines that sent messages");
+  const { onStep, ...shrinkProgress } = showExplanationProgress(verdict, shown.run, onProgress);
   const { run, folder, violation, lead, shrunk } = await explainFailure(shown.run, {
     ...planSourceLines(verdict, shown),
-    signal,
+    signal: interruption.signal,
     isVerdictFinal: true,
     store: storeWithViolation,
-    onStep: (step) =>
-      step === "experiments" ? showStep(2, "trying variants of the run") : showStep(3, "tracing your code"),
-    smallRun: {
-      version,
-      isWanted: isWorthShrinking,
-      onStart: () => onProgress({ known, text: SHRINKING }),
-      onBudgetUsed: (fraction) =>
-        onProgress({ known, stage: SHRINKING, fraction, text: "", isOnlyForTerminal: true }),
-    },
+    onStep,
+    smallRun: { version, isWanted: isWorthShrinking, ...shrinkProgress },
   });
 
-  const racingRun = evidence.isOnlyRace
-    ? null
-    : (others.find((other) => other.evidence.isOnlyRace)?.run ?? null);
+  const earlierRace = evidence.isOnlyRace ? undefined : others.find((other) => other.evidence.isOnlyRace);
+  const racingRun = earlierRace?.run ?? null;
   const store = displayPath(folder, directory);
   const failure = {
     part: task.part,
     verdict,
     planned,
     evidence,
-    failedPart: { ...part, finding: lead },
+    failedPart: toStoredPart(task.part, verdict, lead),
     violation,
     racingRun,
     folder,
@@ -138,13 +126,50 @@ export async function explainVerdict(
     findings.push(...describeRun(racingRun, null, directory).findings.filter(isRace));
   if (violation !== null) {
     const codeFolder = hasExecution(violation) ? folder : null;
-    const described = describeRun(withOnlyFinding(run, violation), codeFolder, directory).findings;
-    findings.splice(evidence.isOnlyRace ? 1 : 0, 0, ...described);
+    const violationFindings = describeRun(withOnlyFinding(run, violation), codeFolder, directory).findings;
+    // List the violation first, or second if the report opens with a data race.
+    findings.splice(evidence.isOnlyRace ? 1 : 0, 0, ...violationFindings);
   }
-  return addCloseWarnings({ ...result, ...rendered, findings, logs: findLogs(run, store), notes: [] });
+  return { ...result, ...rendered, findings, logs: findLogs(run, store), notes: [] };
 }
 
-/** A run that only missed a limit is large, so in that case we trace just the messages that the report cites. */
+/** Returns the record of a part that did not pass, which is stored with the shown run. */
+function toStoredPart({ id }: Part, verdict: Verdict, finding: Finding | null): StoredPart {
+  const { run, shortfalls, screenShortfalls } = verdict;
+  const outcome = verdict.outcome === "failed" ? "failed" : "not judged";
+  return { challenge: id, run, outcome, shortfalls, screenShortfalls, finding };
+}
+
+/** Shows that the search for the cause has begun, and returns the callbacks that show its later steps. */
+function showExplanationProgress(verdict: Verdict, run: CompletedRun, onProgress: ProgressListener) {
+  // If the smoke run failed, use a generic message. Users do not know that this run exists.
+  const shortfall = verdict.run === "smoke" ? "The test failed." : verdict.screenShortfalls.join("; ");
+  const known = verdict.outcome === "failed" ? (renderEarlyHeadline(run.outcome) ?? `✗ ${shortfall}`) : null;
+  function showStep(step: number, activity: string): void {
+    onProgress({
+      known,
+      stage: SEEKING_CAUSE,
+      text: `step ${step} of 3: ${activity}`,
+      isOnlyForTerminal: true,
+    });
+  }
+  onProgress({ known, text: SEEKING_CAUSE });
+  showStep(1, "finding the lines that sent messages");
+  return {
+    onStep(step: "experiments" | "code"): void {
+      if (step === "experiments") showStep(2, "trying variants of the run");
+      else showStep(3, "tracing your code");
+    },
+    onStart: () => onProgress({ known, text: SHRINKING }),
+    onBudgetUsed: (fraction: number) =>
+      onProgress({ known, stage: SHRINKING, fraction, text: "", isOnlyForTerminal: true }),
+  };
+}
+
+/**
+ * Decides how much of the run to repeat in order to find the lines that sent its messages. A run that only
+ * missed a limit is large, so in that case we trace just the messages that the report cites.
+ */
 function planSourceLines(
   verdict: Verdict,
   { run, planned, evidence, conditions }: ExecutedRun,
@@ -152,7 +177,7 @@ function planSourceLines(
   const limits = { maxMessages: planned.budget?.maxMessages };
   if (run.outcome.kind === "crashed" || !run.omitsSourceLines) return { limits };
   if (hasEndedInStorm(run.outcome)) {
-    // Endless resending is stopped only in a run with a budget, so the repeat needs the same one.
+    // Give the repeat the original run's budget, because only a budget stops nodes that resend endlessly.
     const budget =
       conditions.hasBudget && run.subject.kind === "module" ? run.subject.runtime.budget : undefined;
     return { limits: { ...limits, budget } };
@@ -208,49 +233,4 @@ function explainUnmetRequirement(
   const because = explainMissedLimits(run, nodes, missed).join(" ");
   const witness = findLimitWitness(run, nodes.length, missed);
   return explainRequirementViolation(run, "missed-limit", { headline, because, ...witness })[0] ?? null;
-}
-
-/** Describes the official test, and adds one warning of each kind from the other runs. */
-async function describeValidRuns(
-  { unconfirmed }: Verdict,
-  official: ExecutedRun,
-  others: readonly ExecutedRun[],
-  { part, storesPassingRuns, presentation }: PartTask,
-  directory: string,
-  signal: AbortSignal,
-): Promise<Report> {
-  const { run } = await explainFailure(official.run, { signal, isVerdictFinal: true });
-  const folder = storesPassingRuns ? official.save(run) : null;
-  if (folder !== null)
-    writePartFile(folder, { challenge: part.id, run: official.planned.name, outcome: "passed" });
-  const pageUrl =
-    folder !== null && run.outcome.kind === "judged" ? writePage(folder, run.outcome.judged) : null;
-  const result = describeRun(run, folder, directory);
-  const warnings = [...result.findings];
-  const validRuns = [run];
-  for (const other of others.filter(({ evidence }) => evidence.status === "valid")) {
-    const isShown = listFindings(other.run).some(
-      (finding) => showsException(finding) || !warnings.some(({ kind }) => kind === finding.kind),
-    );
-    if (!isShown) continue;
-    const { run: otherRun } = await explainFailure(other.run, { signal, isVerdictFinal: true });
-    validRuns.push(otherRun);
-    warnings.push(...describeRun(otherRun, null, directory).findings);
-  }
-  const findings = warnings.filter(
-    (warning) => warning === warnings.find(({ kind }) => kind === warning.kind),
-  );
-  const untested = describeUntested(
-    run,
-    others.map(({ evidence }) => evidence),
-    unconfirmed === undefined ? null : describeEnvironmentProblem(unconfirmed),
-  );
-  const notes = [...listWarnings(run, others), ...(untested === null ? [] : [untested])];
-  const logs = folder === null ? undefined : findLogs(run, displayPath(folder, directory));
-  const listing = presentation.isOwnProgram
-    ? await listException(validRuns, presentation, signal)
-    : undefined;
-  const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, logs, notes, listing };
-  const warned = addWarning(report, warnOfUnansweredRequests([official, ...others]));
-  return addWarning(warned, warnOfAdvisoryTest(others, directory));
 }

@@ -1,4 +1,4 @@
-/** The progress of a challenge, and its text for a terminal and for a pipe. */
+/** Renders a part's progress, for a terminal or for a pipe. */
 
 import type { RunProgress } from "@gossip-glomers/runner/parts/run-progress";
 import { renderBar } from "../../print/progress.ts";
@@ -19,7 +19,8 @@ export function renderForTerminal(label: string, progress: PartProgress, columns
   const bar = fraction === undefined ? undefined : renderBar(fraction);
   const line = joinFields([stage, bar, figures.length === 0 ? cost : undefined, text]);
   const indent = " ".repeat(label.length);
-  const rows = [`${heading === null ? label : indent}${line}`, ...figures.map((row) => `${indent}${row}`)];
+  const firstRow = heading === null ? `${label}${line}` : `${indent}${line}`;
+  const rows = [firstRow, ...figures.map((row) => `${indent}${row}`)];
   // Truncate the rows, so that each stays on one line as its numbers grow.
   const body = rows.map((row) => truncateRow(row, columns)).join("\n");
   return heading === null ? body : `${label}${heading}\n${body}`;

@@ -39,7 +39,7 @@ export async function prepareProgram(
   // If the user named the program, do not log the build notice, because scripts may expect an empty stderr.
   if (language?.compilation === "slow") await showBuild(compile, origin !== "named", context);
   else if (language !== null && isFromFolder) await compile();
-  // Loading a script plans the copy of its folder, and notes what that omits.
+  // Load a script now, because loading prints a note if the copy of its folder would omit files.
   else if (language === null && origin !== "solutions") await program.load();
 
   await rememberIfNamed(program, parts, context);
@@ -52,8 +52,8 @@ async function compileModule(program: BuiltProgram, isVirtualOnly: boolean): Pro
   } catch (error) {
     // If a project from `glomers new` fails to load, let each part report it. Each part calls `load` and gets
     // the same error.
-    if (!needsRealTime(error) && program.guess?.isTemplate && program.language?.failsPartsOfBrokenTemplate)
-      return;
+    const isReportedByParts = program.guess?.isTemplate && program.language?.failsPartsOfBrokenTemplate;
+    if (!needsRealTime(error) && isReportedByParts) return;
     if (isVirtualOnly || !needsRealTime(error)) throw error;
     // The program needs real time for every part, so check now that it builds as a process.
     await program.loadProcess();

@@ -1,4 +1,9 @@
-/** Renders the report of a failed challenge. */
+/**
+ * Renders the report of a failed part, in one of two forms: brief (one screen), or in full for `--verbose`.
+ *
+ * The report opens with its *lead*: the headline and cause of the finding that explains the verdict. That is
+ * either one of the run's own findings, or a *violation* of a requirement that only the challenge has.
+ */
 
 import {
   type Condition,
@@ -59,6 +64,7 @@ interface Failure {
   readonly evidence: Evidence;
   /** A requirement violation, or the missed limits. */
   readonly violation: Finding | null;
+  /** The part's verdict, as it is stored with the run. */
   readonly failedPart: StoredPart;
   /** An earlier run of this part that showed a data race, although its results were correct. */
   readonly racingRun: CompletedRun | null;
@@ -99,7 +105,7 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
     const paragraphs = [
       ...preface,
       renderCrash(outcome, { machineLoad, code, columns, isBrief: !isVerbose }),
-      ...nameEarlierRace(failure, presentation),
+      ...mentionEarlierRace(failure, presentation),
     ];
     if (isVerbose || !isOwnProgram) {
       const label = getAgainLabel(presentation);
@@ -110,16 +116,17 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
 
   const { judged } = outcome;
   const page = writePage(folder, judged);
-  const graded = { ...judged, part: failure.failedPart };
-  const finding = findReason(graded) ?? null;
+  const runWithPart = { ...judged, part: failure.failedPart };
+  const finding = findReason(runWithPart) ?? null;
   // Use the shrunk run only when reporting the first finding, because we shrink no other finding.
   const shrunk = !isVerbose && finding === judged.findings[0] ? failure.shrunk : null;
-  const findings = listBriefFindings(graded, shrunk?.judged ?? null);
-  const summary = summarizeRun(graded);
+  const findings = listBriefFindings(runWithPart, shrunk?.judged ?? null);
+  const summary = summarizeRun(runWithPart);
   const { headline, because } = (finding && findings[0]?.story) ?? summary;
   const lead = { headline, because };
-  const stored = { ...failure, shrunk, page, finding, findings, lead, busy: summary.busy };
-  const { text, reminder } = (isVerbose ? renderInFull : renderBriefly)(judged, stored, presentation);
+  const analysed = { ...failure, shrunk, page, finding, findings, lead, busy: summary.busy };
+  const renderReport = isVerbose ? renderInFull : renderBriefly;
+  const { text, reminder } = renderReport(judged, analysed, presentation);
   // The verbose report already prints the date.
   const wallClockDay = isVerbose ? undefined : judged.wallClockDay;
   return {
@@ -135,7 +142,10 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
   };
 }
 
-/** The lead is repeated once the report's top has scrolled away, and an exception is often its most useful part. */
+/**
+ * Appends a logged exception to the lead. The lead is repeated if the report scrolls off the screen, and the
+ * exception is often the report's most useful detail.
+ */
 function addLoggedException(lead: Headline, { run }: RunResult, finding: Finding | null): Headline {
   if (finding === null) return lead;
   const note = describeLoggedErrors(run, finding).find(({ isEcho, error }) => !isEcho && error.frame);
@@ -155,14 +165,15 @@ function withholdsRemedy(finding: Finding | null): boolean {
 /** Lists the findings, starting with the one in the headline. Empty if the headline comes from no finding. */
 function listReasons({ outcome }: CompletedRun, failure: Failure): readonly Finding[] {
   if (outcome.kind === "crashed") return [];
-  const graded = { ...outcome.judged, part: failure.failedPart };
-  return findReason(graded) === undefined ? [] : listFindings(graded);
+  const runWithPart = { ...outcome.judged, part: failure.failedPart };
+  return findReason(runWithPart) === undefined ? [] : listFindings(runWithPart);
 }
 
 function quoteCondition(condition: Condition | null): string {
   return condition === null ? "" : `To pass: ${condition.text.replaceAll("’", "'")}`;
 }
 
+/** Explains how an extra test differs from the official test. Returns "" for any other run. */
 function describeSituation(extraTest: PlannedRun, isVerbose: boolean): string {
   if (extraTest.kind !== "extra" || extraTest.difference === null) return "";
   if (isVerbose && !extraTest.addsPartition && extraTest.name !== "process")
@@ -174,7 +185,7 @@ function describeSituation(extraTest: PlannedRun, isVerbose: boolean): string {
  * Lists the official test's metrics if the main finding is a data race. The official test runs despite a
  * race.
  */
-function listFiguresBesideRace(
+function listFiguresAfterRace(
   { part, evidence, verdict, violation }: Failure,
   presentation: Presentation,
 ): readonly string[] {
@@ -185,14 +196,15 @@ function listFiguresBesideRace(
   return lines.map((line) => wrap(line, presentation));
 }
 
-interface StoredFailure extends Failure {
+/** A failure whose run was judged, with the findings that its report shows. */
+interface AnalysedFailure extends Failure {
   readonly page: string | null;
   /** The reason for the failure, if a finding explains it. */
   readonly finding: Finding | null;
   /** The findings for the brief report. */
   readonly findings: readonly Finding[];
   readonly lead: Headline;
-  /** See `RunSummary`. */
+  /** A note that the machine was busy during the run. See `RunSummary.busy`. */
   readonly busy: string | undefined;
 }
 
@@ -200,7 +212,7 @@ type RenderedReport = Required<Pick<Report, "text" | "reminder">>;
 
 function renderBriefly(
   judged: RunResult,
-  failure: StoredFailure,
+  failure: AnalysedFailure,
   presentation: Presentation,
 ): RenderedReport {
   const { part, folder, store, page, shrunk, finding } = failure;
@@ -214,9 +226,10 @@ function renderBriefly(
     findEarlierRace(failure),
   );
   const busyNote = renderBusyNote(failure.busy, style);
-  const lead = [...busyNote, headline, ...listFiguresBesideRace(failure, presentation)].join("\n");
+  const lead = [...busyNote, headline, ...listFiguresAfterRace(failure, presentation)].join("\n");
   // Code is recorded only for a requirement violation or the first finding.
-  const code = isFirst || (finding !== null && hasExecution(finding)) ? readRecordedCode(folder) : null;
+  const hasCode = isFirst || (finding !== null && hasExecution(finding));
+  const code = hasCode ? readRecordedCode(folder) : null;
   const screen = finding === null ? lead : renderScreen(judged, { lead, finding, code, shrunk }, style);
   const reminder = finding === null ? [] : renderScreenReminder(judged, { finding, code, shrunk }, style);
   if (presentation.isOwnProgram) return { text: screen, reminder };
@@ -229,7 +242,11 @@ function renderBriefly(
   return { text: `${screen}\n\n${fields.join("\n")}`, reminder };
 }
 
-function renderInFull(judged: RunResult, failure: StoredFailure, presentation: Presentation): RenderedReport {
+function renderInFull(
+  judged: RunResult,
+  failure: AnalysedFailure,
+  presentation: Presentation,
+): RenderedReport {
   const { folder, store, page, finding } = failure;
   const { headline, because } = finding?.story ?? failure.lead;
   const style = createStyle(presentation.colours, presentation.columns);
@@ -255,8 +272,8 @@ function renderInFull(judged: RunResult, failure: StoredFailure, presentation: P
   const text = [
     ...reason,
     details,
-    ...listFiguresBesideRace(failure, presentation),
-    ...nameEarlierRace(failure, presentation),
+    ...listFiguresAfterRace(failure, presentation),
+    ...mentionEarlierRace(failure, presentation),
   ].join("\n\n");
   const isRecorded = finding !== null && (finding === judged.findings[0] || violationCode !== null);
   return {
@@ -270,7 +287,7 @@ function findEarlierRace({ racingRun }: Failure): Finding | null {
   return racingRun.outcome.judged.findings.find(({ kind }) => kind === "data-race") ?? null;
 }
 
-function nameEarlierRace(failure: Failure, presentation: Presentation): readonly string[] {
+function mentionEarlierRace(failure: Failure, presentation: Presentation): readonly string[] {
   const race = findEarlierRace(failure);
   if (race === null) return [];
   return [wrap(`Also found, in an earlier run: ${escapeControls(race.story.headline)}`, presentation)];

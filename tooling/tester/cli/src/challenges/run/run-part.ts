@@ -1,4 +1,4 @@
-/** Runs one challenge in this process: plan, execute, decide, explain. */
+/** Runs one part in this process: executes its runs, decides the verdict, and explains it. */
 import { decide } from "@gossip-glomers/challenges";
 import { OptionError } from "@gossip-glomers/engine";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
@@ -12,10 +12,11 @@ import { detectFalseStart } from "../../program/wrong-guess.ts";
 import { createErrorResult, EMPTY_REPORT, type PartResult, type Report } from "../part-result.ts";
 import { explainVerdict, getShownRun } from "./explain-verdict.ts";
 import type { ProgressListener } from "./part-progress.ts";
-import { warnOfStart } from "./start-warning.ts";
-import { keepReplacedRuns } from "./unrepeated-failures.ts";
+import { warnOfStartProblem } from "./start-warning.ts";
+import { warnOfRetriedAttempts } from "./unrepeated-failures.ts";
 import { addWarning } from "./warnings.ts";
 
+/** Builds a part's report, which may involve reruns and shrinking. */
 export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
 /**
@@ -50,8 +51,8 @@ export async function runPart(
   onProgress({ decision: { verdict, falseStart }, text: "writing the report…" });
 
   const warnings = [
-    ...keepReplacedRuns(part, runs, getShownRun(verdict, runs), context.directory),
-    verdict.outcome === "passed" ? await warnOfStart(task, program, runs, context) : null,
+    ...warnOfRetriedAttempts(part, runs, getShownRun(verdict, runs), context.directory),
+    verdict.outcome === "passed" ? await warnOfStartProblem(task, program, runs, context) : null,
   ];
   const explain: Explain = async (listener) =>
     warnings.reduce(addWarning, await explainVerdict(verdict, runs, task, context, listener));
@@ -68,6 +69,10 @@ export async function runPart(
   };
 }
 
+/**
+ * Turns a problem with the program, such as a compile error, into the part's result. Rethrows any other
+ * error.
+ */
 export function toErrorResult(error: unknown): PartResult {
   // A crash in an incomplete copy says nothing about the node, so it stops the command instead of failing the part.
   if (error instanceof CrashInIncompleteCopy) throw error;

@@ -18,7 +18,7 @@ import { type Explain, runPart, toErrorResult } from "./run-part.ts";
 import { type PartSlot, scheduleParts } from "./schedule-parts.ts";
 import { StatusBoard } from "./status-board.ts";
 
-/** In real time, nodes mostly wait, so a core can serve more than one challenge. */
+/** In real time, nodes mostly wait, so a core can serve more than one part. */
 const JOBS_PER_CORE = 1.5;
 
 /**
@@ -47,17 +47,17 @@ export async function runParts(
   options: RunOptions,
   context: Context,
 ): Promise<PartResults> {
-  const isOwn = parts.some(({ program }) => program.origin !== "solutions");
+  const isOwnProgram = parts.some(({ program }) => program.origin !== "solutions");
   const { isRealTime } = options;
   // Do not store passing virtual-time runs of the bundled solutions. These runs are frequent, and writing
   // them to disk would be a third of the work.
-  const storesPassingRuns = isOwn || isRealTime;
+  const storesPassingRuns = isOwnProgram || isRealTime;
   // Simulate the solutions in shared worker threads, which stay warm. A child process per part would have to
   // warm up the JIT compiler each time.
-  const sharesWorkers = !isOwn && !isRealTime && options.jobs === null;
+  const sharesWorkers = !isOwnProgram && !isRealTime && options.jobs === null;
   const jobs = options.jobs ?? chooseJobs(isRealTime, sharesWorkers);
   const usesChildren = jobs > 1 && parts.length > 1 && !sharesWorkers;
-  const defersFailures = isOwn && !options.verbose;
+  const defersFailures = isOwnProgram && !options.verbose;
   const failureOrder = new FailureOrder(options.failedIds);
 
   /**
@@ -66,7 +66,7 @@ export async function runParts(
    */
   async function isWorthShrinking(id: string): Promise<boolean> {
     if (isRealTime || options.verbose) return false;
-    return !isOwn || failureOrder.isFirst(id);
+    return !isOwnProgram || failureOrder.isFirst(id);
   }
 
   const scheduling = {
@@ -78,7 +78,7 @@ export async function runParts(
     keepsOrder: sharesWorkers,
     display: {
       isSlow: storesPassingRuns,
-      isOverview: !isOwn && !options.verbose,
+      isOverview: !isOwnProgram && !options.verbose,
       defersFailures,
       isOnlyPart: parts.length === 1 && !options.hasOtherParts,
     },
@@ -121,6 +121,7 @@ function chooseJobs(isRealTime: boolean, sharesWorkers: boolean): number {
   return sharesWorkers ? Math.min(availableParallelism(), MAX_WORKERS) : 1;
 }
 
+/** Builds the reports that `runPart` postponed, and adds them to the results. */
 async function addReports(
   results: PartResults,
   postponed: ReadonlyMap<string, Explain>,

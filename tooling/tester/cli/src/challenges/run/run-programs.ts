@@ -13,7 +13,8 @@ import type { Context } from "../../terminal/context.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import type { PartResults } from "../part-result.ts";
-import { assertOwnRecord, recordResults } from "../passed-parts.ts";
+import { assertOwnRecord } from "../passed-file.ts";
+import { recordResults } from "../passed-parts.ts";
 import { createStoredLookup } from "../stored-baseline.ts";
 import { prepareProgram } from "./prepare-program.ts";
 import { runParts } from "./run-parts.ts";
@@ -22,7 +23,8 @@ import { sortByPart, tabulateParts } from "./tabulate.ts";
 export interface TestedProgram extends Assignment {
   readonly program: BuiltProgram;
   readonly results: readonly PartSummary[];
-  readonly attempts: PartResults;
+  /** The raw result of each part in the batch, with its report. `results` holds the graded summaries. */
+  readonly partResults: PartResults;
   /** Set if the program was auto-detected, and did not start as a node. */
   readonly falseStart: FalseStart | null;
 }
@@ -63,8 +65,8 @@ export async function runPrograms(
 }
 
 /**
- * This prediction is used only for scheduling. The retry rules decide whether a run actually moves to real
- * time.
+ * Predicts whether the program will run in real time. The prediction is used only for scheduling. The retry
+ * rules decide whether a run actually moves to real time.
  */
 async function willRunInRealTime(
   { program: { subject } }: Assignment,
@@ -73,10 +75,8 @@ async function willRunInRealTime(
 ): Promise<boolean> {
   if (subject.kind === "bin") return true;
   if (isVirtualOnly || subject.build !== undefined) return false;
-  return (
-    (await findLanguage(subject, directory)?.isUnsupported?.(resolve(directory, subject.file), directory)) ??
-    false
-  );
+  const language = findLanguage(subject, directory);
+  return (await language?.isUnsupported?.(resolve(directory, subject.file), directory)) ?? false;
 }
 
 /**
@@ -152,23 +152,23 @@ async function buildAndRun(
     prepareStore(store, options.store);
   }
   const jobs = prepared.flatMap(({ program, parts }) => parts.map((part) => ({ part, program })));
-  const attempts = await runParts(sortByPart(jobs), options, context);
-  return [...unbuilt, ...prepared.map((assignment) => tabulateProgram(assignment, attempts, options))];
+  const partResults = await runParts(sortByPart(jobs), options, context);
+  return [...unbuilt, ...prepared.map((assignment) => tabulateProgram(assignment, partResults, options))];
 }
 
 function tabulateProgram(
   assignment: Pick<TestedProgram, "program" | "parts">,
-  attempts: PartResults,
+  partResults: PartResults,
   options: Options,
 ): TestedProgram {
   const { inputs } = assignment.program;
-  const results = tabulateParts(assignment.parts, attempts, inputs && createStoredLookup(inputs));
-  const falseStart = findFalseStart(assignment.program, results, attempts);
+  const results = tabulateParts(assignment.parts, partResults, inputs && createStoredLookup(inputs));
+  const falseStart = findFalseStart(assignment.program, results, partResults);
   if (inputs !== null && isFullTest(options)) {
     // Drop the digest if files were edited during the run, because we cannot tell which version was tested.
     recordResults(isUnedited(inputs) ? inputs : { ...inputs, digest: null }, results);
   }
-  return { ...assignment, results, attempts, falseStart };
+  return { ...assignment, results, partResults, falseStart };
 }
 
 /**
@@ -178,11 +178,11 @@ function tabulateProgram(
 function findFalseStart(
   program: BuiltProgram,
   results: readonly PartSummary[],
-  attempts: PartResults,
+  partResults: PartResults,
 ): FalseStart | null {
   const falseStarts = results.map(({ part, outcome }) => {
-    const attempt = attempts.get(part.id);
-    return outcome !== "passed" && attempt?.kind === "decided" ? attempt.falseStart : null;
+    const partResult = partResults.get(part.id);
+    return outcome !== "passed" && partResult?.kind === "decided" ? partResult.falseStart : null;
   });
   if (falseStarts.includes("needs real time")) return "needs real time";
   const { guess } = program;

@@ -14,7 +14,7 @@ import { mayChangeMachine } from "@gossip-glomers/runner/parts/process-run";
 import type { PartContext, PartTask } from "@gossip-glomers/runner/parts/task";
 import { tryStart } from "@gossip-glomers/runner/run/try-start";
 
-export async function warnOfStart(
+export async function warnOfStartProblem(
   { part, subject, isVirtualOnly, isOfficialOnly, presentation }: PartTask,
   program: Program<TestSubject>,
   runs: readonly ExecutedRun[],

@@ -1,4 +1,7 @@
-/** Puts the verdicts of the selected challenges into a table, and derives the exit code from it. */
+/**
+ * Summarises the verdicts of the selected parts for the table of results, and derives the exit code from
+ * them.
+ */
 import {
   describeEnvironmentProblem,
   gradeRun,

@@ -8,10 +8,7 @@ import { describeUnansweredRequests, render } from "@gossip-glomers/diagnostics"
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
 import type { ExecutedRun } from "@gossip-glomers/runner/parts/execute-plan";
 
-/**
- * Describes the first run with unanswered requests. Skips extra tests whose failure was excused, because
- * their results are inconclusive.
- */
+/** Describes the first run with unanswered requests. Skips inconclusive extra tests. */
 export function warnOfUnansweredRequests(runs: readonly ExecutedRun[]): ResultFinding | null {
   for (const { planned, run, evidence } of runs) {
     if (run.outcome.kind === "crashed" || evidence.inconclusiveReason !== undefined) continue;

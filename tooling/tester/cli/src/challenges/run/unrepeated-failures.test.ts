@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import { getPart } from "../results.fixture.ts";
-import { describeShortfall, keepUnrepeated } from "./unrepeated-failures.ts";
+import { describeShortfall, warnOfUnrepeatedFailures } from "./unrepeated-failures.ts";
 
 const silence = {
   kind: "unresponsive",
   headline: "n1 stopped answering.",
   run: "smoke",
   cause: "load",
-  keep: () => "store/1",
+  save: () => "store/1",
 } as const;
 
 it("a failure that does not recur gets a warning that names its cause and its run", () => {
-  expect(keepUnrepeated([silence], null)).toMatchObject([
+  expect(warnOfUnrepeatedFailures([silence], null)).toMatchObject([
     {
       kind: "unrepeated-failure",
       severity: "warning",
@@ -23,7 +23,7 @@ it("a failure that does not recur gets a warning that names its cause and its ru
 });
 
 it("a repeat that fails in another way does not erase the first failure", () => {
-  expect(keepUnrepeated([silence], { kind: "exited", headline: "n0 crashed." })).toMatchObject([
+  expect(warnOfUnrepeatedFailures([silence], { kind: "exited", headline: "n0 crashed." })).toMatchObject([
     {
       headline: "An earlier attempt failed too, in the first extra test.",
       cause: "The failure: n1 stopped answering. The run is in store/1",
@@ -32,8 +32,8 @@ it("a repeat that fails in another way does not erase the first failure", () => 
 });
 
 it("a failure that recurs is reported once", () => {
-  expect(keepUnrepeated([silence], silence)).toEqual([]);
-  expect(keepUnrepeated([{ ...silence, cause: "overlap" }, silence], null)).toHaveLength(1);
+  expect(warnOfUnrepeatedFailures([silence], silence)).toEqual([]);
+  expect(warnOfUnrepeatedFailures([{ ...silence, cause: "overlap" }, silence], null)).toHaveLength(1);
 });
 
 it("a missed limit is a failure too", () => {

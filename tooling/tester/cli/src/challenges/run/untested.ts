@@ -1,3 +1,4 @@
+/** Tells the user what a passing part did not test, so that a pass does not claim too much. */
 import { extname } from "node:path";
 import { type Evidence, nameRun } from "@gossip-glomers/challenges";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
@@ -22,7 +23,7 @@ export function describeUntested(
     describeMissingExtraTests(extraTests),
     describeSlowRun(extraTests),
     describeRaces(official),
-    describeGapOfBuild(official),
+    describeRuntimeGap(official),
     unconfirmed && `a run as a process, as ${unconfirmed}`,
   ];
   const known = gaps.filter((gap) => gap !== null);
@@ -36,13 +37,13 @@ export function describeUntested(
 function describeMissingLoad({ outcome, options }: CompletedRun): string | null {
   if (outcome.kind === "crashed") return null;
   const { rate, timeLimitSeconds } = options;
-  const offered = rate * timeLimitSeconds;
-  const taken = outcome.judged.run.history.filter(
+  const intendedCount = rate * timeLimitSeconds;
+  const actualCount = outcome.judged.run.history.filter(
     ({ type, process, time }) =>
       type === "invoke" && process !== "nemesis" && time < timeLimitSeconds * NS_PER_SECOND,
   ).length;
-  if (taken >= offered / 2) return null;
-  const counts = `${taken.toLocaleString("en-US")} of ${offered.toLocaleString("en-US")}`;
+  if (actualCount >= intendedCount / 2) return null;
+  const counts = `${actualCount.toLocaleString("en-US")} of ${intendedCount.toLocaleString("en-US")}`;
   return `the full load, because slow replies limited the clients to ${counts} operations`;
 }
 
@@ -62,7 +63,7 @@ function describeSlowRun(extraTests: readonly Evidence[]): string | null {
   return `much of the ${nameRun(slow.run)}, because the nodes broke down under a delay that the official test does not have`;
 }
 
-function describeGapOfBuild({ subject }: CompletedRun): string | null {
+function describeRuntimeGap({ subject }: CompletedRun): string | null {
   if (subject.kind !== "module") return null;
   return subject.runtime.describeUntested?.(subject.pool.program) ?? null;
 }

@@ -1,4 +1,4 @@
-/** Formats the warnings from a challenge's runs. */
+/** Formats the warnings from a part's runs. */
 
 import { isAdvisory, nameRun } from "@gossip-glomers/challenges";
 import { type Finding, getTraits, showsException } from "@gossip-glomers/diagnostics";
@@ -20,7 +20,7 @@ import type { Report } from "../part-result.ts";
 const WAITS_FOR_SEQ_KV =
   "The nodes poll seq-kv until it catches up. Maelstrom's seq-kv catches up by chance, but sequential consistency does not guarantee that.";
 
-/** Returns one line for each kind of warning in the runs of a challenge that passed. */
+/** Returns one line for each kind of warning in the runs of a part that passed. */
 export function listWarnings(official: CompletedRun, extraTests: readonly ExecutedRun[]): readonly string[] {
   const linesByKind = new Map<string, string>();
   const add = (kind: string, label: string, text: string): void => {
@@ -41,7 +41,7 @@ export function listWarnings(official: CompletedRun, extraTests: readonly Execut
  *
  * @param runs - in the order of their warnings
  */
-export async function listException(
+export async function renderExceptionListing(
   runs: readonly CompletedRun[],
   { colours, columns }: Presentation,
   signal: AbortSignal,
@@ -77,7 +77,10 @@ export function listFindings({ outcome }: CompletedRun): readonly Finding[] {
   return outcome.kind === "judged" && outcome.judged.valid === true ? outcome.judged.findings : [];
 }
 
-/** Describes the failure of an advisory test, unless the test environment may have caused it. */
+/**
+ * Describes the failure of an advisory test, which is an extra test that cannot fail the part. Returns null
+ * if the test environment may have caused the failure.
+ */
 export function warnOfAdvisoryTest(runs: readonly ExecutedRun[], directory: string): ResultFinding | null {
   const failed = runs.find(
     ({ evidence }) => isAdvisory(evidence.run) && evidence.problem !== null && !evidence.environmentProblem,

@@ -17,12 +17,9 @@ import { prepareOutputFile, writeOutputFile } from "@gossip-glomers/runner/store
 import { prepareStore } from "@gossip-glomers/runner/store/prepare-store";
 import { printExactJson } from "@gossip-glomers/trace";
 import { listAssignments } from "../../challenges/assign/assign-programs.ts";
-import {
-  describeSolutions,
-  findSolutions,
-  selectParts,
-  usesShippedSolutions,
-} from "../../challenges/assign/solutions.ts";
+import { selectParts } from "../../challenges/assign/select-parts.ts";
+import { describeSolutions, findSolutions } from "../../challenges/assign/solutions.ts";
+import { usesShippedSolutions } from "../../challenges/assign/workspace.ts";
 import { scheduleParts } from "../../challenges/run/schedule-parts.ts";
 import { addUnsolvedParts, exitCodeForResults, tabulateParts } from "../../challenges/run/tabulate.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
@@ -103,11 +100,11 @@ Exit codes:
       isOnlyPart: solutions.length === 1,
     };
     const scheduling = { jobs: options.jobs, isRealTime: true, display };
-    const attempts = await scheduleParts(solutions, scheduling, context, (solution, slot) =>
+    const partResults = await scheduleParts(solutions, scheduling, context, (solution, slot) =>
       runPartOnMaelstrom(solution, store, context, slot),
     );
     const results = addUnsolvedParts(
-      listAssignments(table).flatMap((assignment) => tabulateParts(assignment.parts, attempts)),
+      listAssignments(table).flatMap((assignment) => tabulateParts(assignment.parts, partResults)),
       table,
     );
     output.print(`\n${renderResults(results, output)}\n${renderScreenSummary(results)}`);
