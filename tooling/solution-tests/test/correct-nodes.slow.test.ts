@@ -6,8 +6,8 @@
 import { server as broadcast } from "@gossip-glomers/broadcast";
 import {
   createBuiltInTest,
-  failureCause,
-  notableWarnings,
+  findFailureCause,
+  listNotableWarnings,
   OPT_IN_FAULTS,
   runTest,
   SWEEP_FAULTS,
@@ -38,8 +38,8 @@ async function listAccusations(
 ): Promise<readonly string[]> {
   const subject = { kind: "function", server } as const;
   const { outcome } = await runTest(createBuiltInTest(subject, options, seed));
-  const cause = failureCause(outcome);
-  return [...(cause === null ? [] : [cause]), ...notableWarnings(outcome).values()];
+  const cause = findFailureCause(outcome);
+  return [...(cause === null ? [] : [cause]), ...listNotableWarnings(outcome).values()];
 }
 
 test.each([

@@ -10,7 +10,7 @@ import type { ResolvedSubject } from "@gossip-glomers/cli/testing/internals";
 import {
   type CompletedRun,
   createBuiltInTest,
-  failureCause,
+  findFailureCause,
   layOutNode,
   plantBug,
   RAFT_BUGS,
@@ -91,7 +91,7 @@ async function verifySweep(subject: Subject, range: Partial<SweepRange>, firstSe
   const loaded = await loadSubject(subject);
   for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
     const run = await runTest(createBuiltInTest(loaded, swarm.draw(seed), seed));
-    if (failureCause(run.outcome) !== null) return verifyClaims(run);
+    if (findFailureCause(run.outcome) !== null) return verifyClaims(run);
   }
   expect.unreachable("no seed shows the bug");
 }

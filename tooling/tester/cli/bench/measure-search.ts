@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SWEEP_FAULTS } from "@gossip-glomers/runner/sweep/swarm";
+import { SWEEP_FAULTS } from "@gossip-glomers/runner/sweep/sweep-range";
 import { exitCode } from "../src/terminal/exit-code.ts";
 
 export const CLI_BIN = join(import.meta.dirname, "../dist/bin.js");

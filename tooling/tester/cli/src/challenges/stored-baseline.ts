@@ -1,4 +1,7 @@
-/** Finds a stored passing result of part 5b, to serve as the baseline for part 5c. */
+/**
+ * Finds a *baseline*: a stored pass of an earlier part, with which a later part is compared. For example, 5c
+ * should send fewer messages than 5b.
+ */
 import { readdirSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import type { Baseline, LookUpMetrics } from "@gossip-glomers/challenges";

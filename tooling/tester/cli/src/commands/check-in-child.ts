@@ -76,23 +76,36 @@ export async function checkInChild(
   interruption.reclaimSignals();
   const end = await requestOnlyTask<CheckTask, CheckNote, ExitCode>(child, task, onNote, interruption);
   interruption.releaseSignals();
+  if (interruption.cause !== null) return { kind: "finished", code: interruption.cause.code };
+
   const status = end.kind === "died" ? end.code : end.result;
   const signal = end.kind === "died" ? end.signal : null;
-
-  if (interruption.cause !== null) return { kind: "finished", code: interruption.cause.code };
-  // Treat both signals as running out of memory. SIGKILL usually comes from the kernel's out-of-memory
-  // killer. SIGSEGV can occur at a ulimit, because V8 does not always check whether `malloc` returned null.
-  const isAtUlimit = signal === "SIGSEGV" && limits.process.source.startsWith("ulimit");
-  if (signal === "SIGKILL" || isAtUlimit) return { kind: "out-of-memory", path, limit: limits.process };
   const code = Object.values(exitCode).find((known) => known === status);
-  const hasCrashed = code === undefined || code === exitCode.crashed;
-  if (hasCrashed && OUT_OF_MEMORY.test(stderr)) {
-    const limit = stderr.includes("heap limit") ? limits.heap : chooseTighter(limits.heap, limits.process);
-    return { kind: "out-of-memory", path, limit };
-  }
+  const limit = findExceededLimit(code, signal, stderr, limits);
+  if (limit !== null) return { kind: "out-of-memory", path, limit };
   if (stderr !== "") output.printError(stderr.trimEnd());
   if (code === undefined) throw new Error(`the check ended with ${signal ?? `exit code ${status}`}`);
   return { kind: "finished", code };
+}
+
+/**
+ * Returns the memory limit that ended the child, or null if it did not run out of memory.
+ *
+ * @param code - undefined if the child did not exit with one of our codes
+ */
+function findExceededLimit(
+  code: ExitCode | undefined,
+  signal: NodeJS.Signals | null,
+  stderr: string,
+  limits: MemoryLimits,
+): MemoryLimit | null {
+  // Treat both signals as running out of memory. SIGKILL usually comes from the kernel's out-of-memory
+  // killer. SIGSEGV can occur at a ulimit, because V8 does not always check whether `malloc` returned null.
+  const isAtUlimit = signal === "SIGSEGV" && limits.process.source.startsWith("ulimit");
+  if (signal === "SIGKILL" || isAtUlimit) return limits.process;
+  const hasCrashed = code === undefined || code === exitCode.crashed;
+  if (!hasCrashed || !OUT_OF_MEMORY.test(stderr)) return null;
+  return stderr.includes("heap limit") ? limits.heap : chooseTighter(limits.heap, limits.process);
 }
 
 /** Runs the check inside the child process. */

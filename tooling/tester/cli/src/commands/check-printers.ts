@@ -11,8 +11,8 @@ import {
   renderCheck,
   renderCheckTable,
 } from "@gossip-glomers/report/terminal";
-import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
 import { readRecordedCode } from "@gossip-glomers/runner/store/code-file";
+import { buildDebugCommand } from "@gossip-glomers/runner/store/debug-command";
 import { getPagePath, readStoredSummary } from "@gossip-glomers/runner/store/page-file";
 import { printExactJson } from "@gossip-glomers/trace";
 import { disk } from "@gossip-glomers/trace/store";
@@ -63,7 +63,7 @@ export function createSingleRunPrinter(
   const { colours, columns } = output;
   return {
     add(name, run) {
-      const debugCommand = debugCommandFor(name, toJudgedRun(run));
+      const debugCommand = buildDebugCommand(name, toJudgedRun(run));
       const code = readRecordedCode(run.directory);
       const shrunk = readShrunkRun(run.directory, disk);
       const lacksPage = !writesPage && !existsSync(getPagePath(run.directory));

@@ -10,7 +10,7 @@ import {
   textOption,
 } from "@gossip-glomers/engine";
 import { createProgram } from "@gossip-glomers/programs/program";
-import { defaultScript } from "@gossip-glomers/runner/explore/operations";
+import { buildDefaultScript } from "@gossip-glomers/runner/explore/operations";
 import { resolveWorkload } from "@gossip-glomers/runner/workload/resolve-workload";
 import { exploreAndReport } from "../print/explore-and-report.ts";
 import { withProjectModule, withProjectWorkload } from "../program/project-defaults.ts";
@@ -87,7 +87,7 @@ Exit codes:
       );
     const { nodeCount, lines } = values;
     const workload = await resolveWorkload(values.workload, directory);
-    const script = lines.length > 0 ? lines : defaultScript(workload, nodeCount);
+    const script = lines.length > 0 ? lines : buildDefaultScript(workload, nodeCount);
     const testArguments = ["-w", values.workload, "--module", module, "--node-count", String(nodeCount)];
     testArguments.push("--recovery", "5");
     for (const line of script) testArguments.push("--at", line);

@@ -15,8 +15,8 @@ import {
 } from "@gossip-glomers/engine";
 import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
 import { REAL_TIME_SECONDS } from "@gossip-glomers/runner/shrink/budget";
-import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "@gossip-glomers/runner/sweep/swarm";
 import type { Shard, SweepOptions } from "@gossip-glomers/runner/sweep/sweep";
+import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "@gossip-glomers/runner/sweep/sweep-range";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator/vocabulary";
 import { sweepAndReport } from "../print/sweep-and-report.ts";
 import { announceProgram } from "../program/describe-program.ts";

@@ -11,7 +11,7 @@ import {
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import { readRunLog } from "@gossip-glomers/maelstrom";
 import { renderCheck, renderStderr } from "@gossip-glomers/report/terminal";
-import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
+import { buildDebugCommand } from "@gossip-glomers/runner/store/debug-command";
 import { StoreError, type TestCrash } from "@gossip-glomers/trace";
 import { disk, readNodeLogs } from "@gossip-glomers/trace/store";
 
@@ -71,6 +71,6 @@ export function renderRecheck(
     return [`${name}: ${rechecked.reason}`, ...stderr].join("\n\n");
   }
   const { run } = rechecked;
-  const debugCommand = debugCommandFor(name, toJudgedRun(run));
+  const debugCommand = buildDebugCommand(name, toJudgedRun(run));
   return renderCheck({ name, run }, { ...options, debugCommand, lacksPage: true });
 }

@@ -60,7 +60,7 @@ function formatGroup(title: string, failures: readonly StoredFailure[]): string 
   const standalone = shrunk.filter(({ shrunkFrom }) => !originalCommands.has(shrunkFrom));
   const count = originals.length + unstoredSeeds.length + standalone.length;
 
-  const { headline, size, command, folder } = withShortestCommand(shrunk.length > 0 ? shrunk : originals);
+  const { headline, size, command, folder } = pickShortestCommand(shrunk.length > 0 ? shrunk : originals);
   const paragraphs = [
     `### ${escapeMarkdown(title)}`,
     escapeMarkdown(headline),
@@ -75,10 +75,11 @@ function formatGroup(title: string, failures: readonly StoredFailure[]): string 
 }
 
 /** The failure with the shortest command is the easiest to reason about. */
-function withShortestCommand(failures: readonly StoredFailure[]): StoredFailure {
+function pickShortestCommand(failures: readonly StoredFailure[]): StoredFailure {
   return failures.reduce((best, failure) => (failure.again.length < best.again.length ? failure : best));
 }
 
+/** If an older release stored the run, adds the options that restore that release's defaults. */
 function updateCommand(stored: string, folder: string): string {
   if (!hasFormerDefaults(folder, disk)) return stored;
   return startWithThisCopy(updateRepeatCommand(stored, folder, disk));

@@ -14,8 +14,8 @@ import { getCliName } from "@gossip-glomers/runner/cli-name";
 import { findLogs } from "@gossip-glomers/runner/run/find-logs";
 import { describeRealModulesCaveat } from "@gossip-glomers/runner/run/real-modules";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
-import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
 import { readRecordedCode } from "@gossip-glomers/runner/store/code-file";
+import { buildDebugCommand } from "@gossip-glomers/runner/store/debug-command";
 import { writePage } from "@gossip-glomers/runner/store/write-page";
 import { getCommandColumns } from "../terminal/command-layout.ts";
 import type { Context } from "../terminal/context.ts";
@@ -48,7 +48,7 @@ export function printRun(
   }
   const { judged } = outcome;
   const page = writePage(folder, judged);
-  const debugCommand = debugCommandFor(store, judged);
+  const debugCommand = buildDebugCommand(store, judged);
   const logs = findLogs(run, store);
   const options = { store, colours, columns, rows, commandColumns, page, logs, debugCommand, code, timeNote };
   const checkCommand = buildCheckCommand(store);

@@ -57,7 +57,7 @@ export async function shrinkAndReport(
   const replayCommand = shortenReplayCommand(shrunk, folder, directory);
   if (replayCommand !== shrunk.again) lines.push(...quoteScript(shrunk.options));
   output.print(`${lines.join("\n")}\n`);
-  printRun(withCommand(withWholeStory(shrunk, found), replayCommand), folder, context, { isBrief: true });
+  printRun(withCommand(withWholeRunShown(shrunk, found), replayCommand), folder, context, { isBrief: true });
   return shrunk;
 }
 
@@ -84,7 +84,7 @@ function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSec
  * Sometimes we find a cause in the shrunk run, but none in the original run. That cause may be a coincidence,
  * so we expand the explanation to show the whole shrunk run.
  */
-function withWholeStory(shrunk: CompletedRun, found: CompletedRun): CompletedRun {
+function withWholeRunShown(shrunk: CompletedRun, found: CompletedRun): CompletedRun {
   const { outcome } = shrunk;
   if (outcome.kind === "crashed" || found.outcome.kind === "crashed") return shrunk;
   const [original] = found.outcome.judged.findings;

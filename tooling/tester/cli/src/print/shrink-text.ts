@@ -1,5 +1,5 @@
 /** Describes what shrinking achieved, and how to continue if it ran out of time. */
-import { countParts, formatRunSize, type RunSize } from "@gossip-glomers/runner/shrink/size";
+import { countRemovable, formatRunSize, type RunSize } from "@gossip-glomers/runner/shrink/size";
 
 export interface ShrinkProgress {
   readonly seed: number;
@@ -13,7 +13,7 @@ export interface ShrinkProgress {
 export function describeProgress({ seed, runCount, before, after, timeout }: ShrinkProgress): string[] {
   const result = `in ${runCount} runs: ${formatRunSize(after)}.`;
   const lines =
-    countParts(after) < countParts(before)
+    countRemovable(after) < countRemovable(before)
       ? [`Shrunk seed ${seed} ${result}`, `Before: ${formatRunSize(before)}.`]
       : [`Could not remove a node, operation or fault of seed ${seed} ${result}`];
   if (timeout !== null) {

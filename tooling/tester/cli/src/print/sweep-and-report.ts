@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import type { Program } from "@gossip-glomers/programs/program";
-import { failureCause, nameFailure } from "@gossip-glomers/runner/run/cause";
+import { findFailureCause, nameFailure } from "@gossip-glomers/runner/run/cause";
 import { describeRealModulesCaveat, isVerdictWithheld } from "@gossip-glomers/runner/run/real-modules";
 import type { StoredRun } from "@gossip-glomers/runner/run/run-and-store";
 import { chooseBudget } from "@gossip-glomers/runner/shrink/budget";
@@ -48,7 +48,7 @@ export async function sweepAndReport(
   const showProgress = throttleProgress(output);
   const examplesByCause = new Map<string | null, StoredRun>();
   const printFailure = (run: StoredRun): void => {
-    const cause = failureCause(run.outcome, false);
+    const cause = findFailureCause(run.outcome, { mayBeUnavailable: false });
     const name = cause === null ? null : nameFailure(cause, run.outcome);
     if (!examplesByCause.has(name)) examplesByCause.set(name, run);
     const caveat = describeRealModulesCaveat(run);

@@ -4,6 +4,7 @@ import type { Notify } from "@gossip-glomers/programs/resolve-subject";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { Output } from "../terminal/context.ts";
 
+/** The one-time notes that this process has already printed. */
 const printedNotes = new Set<string>();
 
 export const notifyOnStderr: Notify = (kind, text) => {

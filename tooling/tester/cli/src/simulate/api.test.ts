@@ -1,6 +1,6 @@
 /** api.ts may import only published packages, so it repeats the engine's types. The typecheck runs these tests. */
 import type * as engine from "@gossip-glomers/engine";
-import type { SweepFault } from "@gossip-glomers/runner/sweep/swarm";
+import type { SweepFault } from "@gossip-glomers/runner/sweep/sweep-range";
 import { expectTypeOf, test } from "vitest";
 import type * as api from "./api.ts";
 

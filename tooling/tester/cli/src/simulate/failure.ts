@@ -17,7 +17,7 @@ import {
   withExecutedLines,
 } from "@gossip-glomers/report/terminal";
 import { saveSendingFiles } from "@gossip-glomers/runner/explain/save-code";
-import { failureCause } from "@gossip-glomers/runner/run/cause";
+import { findFailureCause } from "@gossip-glomers/runner/run/cause";
 import { isVerdictWithheld } from "@gossip-glomers/runner/run/real-modules";
 import { storeRun } from "@gossip-glomers/runner/run/run-and-store";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
@@ -116,7 +116,7 @@ function canShrink(run: CompletedRun): boolean {
   const { subject, options, outcome } = run;
   const hasStarted = outcome.events.some(({ kind }) => kind === "op");
   const isRandom = !hasOperations(options.script);
-  return subject.kind === "module" && hasStarted && isRandom && failureCause(outcome) !== null;
+  return subject.kind === "module" && hasStarted && isRandom && findFailureCause(outcome) !== null;
 }
 
 /** The test may have passed a workload or invariants as objects. Only the user knows which files export them. */

@@ -10,7 +10,8 @@ import {
   type Workload,
   workloadNames,
 } from "@gossip-glomers/engine";
-import { SWEEP_FAULTS, Swarm, type SweepRange } from "@gossip-glomers/runner/sweep/swarm";
+import { Swarm } from "@gossip-glomers/runner/sweep/swarm";
+import { SWEEP_FAULTS, type SweepRange } from "@gossip-glomers/runner/sweep/sweep-range";
 import { assertInvariants } from "@gossip-glomers/runner/workload/load-invariants";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
 import { splitQuotedCommand } from "@gossip-glomers/trace";

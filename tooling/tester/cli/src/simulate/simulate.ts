@@ -3,7 +3,7 @@
 import { hasEndedInStorm } from "@gossip-glomers/challenges";
 import { getUserDirectory, returnToUserDirectory } from "@gossip-glomers/host/worker/scratch-directory";
 import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
-import { failureCause } from "@gossip-glomers/runner/run/cause";
+import { findFailureCause } from "@gossip-glomers/runner/run/cause";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 import { loadInvariants } from "@gossip-glomers/runner/workload/load-invariants";
 import { redirectBuiltins } from "@gossip-glomers/simulator/node";
@@ -59,7 +59,7 @@ async function runSeeds(
     const result = await runner.run(test, { trace, ...(signal && { signal }) });
     signal?.throwIfAborted();
     const { outcome } = result;
-    if (outcome.kind === "crashed" || hasEndedInStorm(outcome) || failureCause(outcome) !== null)
+    if (outcome.kind === "crashed" || hasEndedInStorm(outcome) || findFailureCause(outcome) !== null)
       throw await runner.explain(result);
     const { judged } = outcome;
     // Fail at once if a power loss could not be simulated. The module gets no simulated disk with any other

@@ -55,12 +55,14 @@ export function listSweepOffers(test: TestOptions, program: Program, cliName: st
     return [cliName, ...words.map(shellQuote)].join(" ");
   }
   const overlappingClients = Math.max(test.concurrency, MIN_CLIENTS_PER_NODE * test.nodes.length);
-  const safeClients = ONE_CLIENT_WORKLOADS.includes(test.workload) ? test.concurrency : overlappingClients;
-  const overlapsHandlers = safeClients === overlappingClients;
+  const firstSweepClients = ONE_CLIENT_WORKLOADS.includes(test.workload)
+    ? test.concurrency
+    : overlappingClients;
+  const overlapsHandlers = firstSweepClients === overlappingClients;
   const offers = [
     {
       purpose: `Search for ${overlapsHandlers ? "races and deadlocks" : "races between nodes"}, with many seeds`,
-      command: buildCommand(safeClients, listConditionArguments(test)),
+      command: buildCommand(firstSweepClients, listConditionArguments(test)),
     },
   ];
   if (test.nodes.length > 1) {

@@ -1,6 +1,6 @@
 /** The example Raft as a program, in a long sweep. */
 import { join } from "node:path";
-import { SWEEP_FAULTS } from "@gossip-glomers/runner/sweep/swarm";
+import { SWEEP_FAULTS } from "@gossip-glomers/runner/sweep/sweep-range";
 import { expect, test } from "vitest";
 import { RAFT_FOLDER } from "../../bench/raft-bugs.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";

@@ -9,17 +9,17 @@ export type { CommandResult } from "@gossip-glomers/report/terminal";
 export { withExperiments } from "@gossip-glomers/runner/explain/experiments";
 export { runTest } from "@gossip-glomers/runner/explain/run-and-explain";
 export type { PartTask } from "@gossip-glomers/runner/parts/task";
-export { failureCause, notableWarnings } from "@gossip-glomers/runner/run/cause";
+export { findFailureCause, listNotableWarnings } from "@gossip-glomers/runner/run/cause";
 export type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
 export { createBuiltInTest } from "@gossip-glomers/runner/run/test";
 export { readStoredSummary } from "@gossip-glomers/runner/store/page-file";
+export { Swarm } from "@gossip-glomers/runner/sweep/swarm";
 export {
   OPT_IN_FAULTS,
   SWEEP_FAULTS,
-  Swarm,
   type SweepFault,
   type SweepRange,
-} from "@gossip-glomers/runner/sweep/swarm";
+} from "@gossip-glomers/runner/sweep/sweep-range";
 export { layOutNode } from "../../bench/node-project.ts";
 export { plantBug, RAFT_BUGS } from "../../bench/raft-bugs.ts";
 export { findTemplateLanguage } from "../../src/challenges/assign/folder-node.ts";

@@ -1,6 +1,6 @@
 /**
- * Reruns a virtual-time failure under different conditions, to learn what it depends on. Where applicable, we
- * rerun:
+ * Reruns a virtual-time failure under different conditions, to learn what it depends on. Each rerun is an
+ * *experiment*. Where applicable, we rerun:
  *
  * - without faults;
  * - without preemption;
@@ -41,13 +41,15 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   };
   const controls = { signal, baseline, mutesOutput: true };
   const runVariant = (variant: TestOptions) => runForVerdict(vary(run, { options: variant }), controls);
-  const tryVariant: TryVariant = async (variant) => classify(await runVariant(variant), run);
-  // Start the fault-free rerun now, so that the worker runs it while this thread computes the findings.
-  const faultlessTrial = faults.length === 0 ? null : runVariant(withoutFaults(options, faults));
-  const isExplained = judged.findings[0]?.severity === "error";
-  const faultlessRun = await faultlessTrial;
-  if (!isExplained) return run;
-  const faultless = faultlessRun && classify(faultlessRun, run);
+  const tryVariant: TryVariant = async (variant) => classifyRerun(await runVariant(variant), run);
+  // Start the fault-free rerun before reading `findings`, which are computed lazily. The worker then simulates
+  // while this thread computes them.
+  const pendingFaultlessRun = faults.length === 0 ? null : runVariant(withoutFaults(options, faults));
+  const hasError = judged.findings[0]?.severity === "error";
+  const faultlessRun = await pendingFaultlessRun;
+  if (!hasError) return run;
+
+  const faultless = faultlessRun && classifyRerun(faultlessRun, run);
   const needed = faultless === "passed" ? await findNeededFaults(options, faults, tryVariant) : [];
   const experiments: Experiments = {
     withoutFaults: faultless,
@@ -76,6 +78,7 @@ function needsMutingTrial({ findings }: RunResult): boolean {
   return findings.some(dependsOnMuting);
 }
 
+/** Returns each kind of fault without which the test passes. */
 async function findNeededFaults(
   options: TestOptions,
   faults: readonly FaultName[],
@@ -98,7 +101,7 @@ function findJointlyNeeded(options: TestOptions, faults: readonly FaultName[]): 
   return selectUnofficial(options, faults).length === faults.length ? faults : [];
 }
 
-function classify(trial: CompletedRun, original: CompletedRun): Trial {
+function classifyRerun(trial: CompletedRun, original: CompletedRun): Trial {
   // If the rerun's only error is a data race, it has not reproduced the original wrong result.
   if (failsOnlyForRace(trial) && !failsOnlyForRace(original)) return "raced";
   const { outcome } = trial;

@@ -1,6 +1,8 @@
 /**
- * Keeps secrets out of listings, in every language and every output. Variables are hidden by their values, however
- * plain they look. Other secrets are hidden by their form.
+ * Masks secrets in the values that a code listing shows.
+ *
+ * The value of a secret environment variable is masked wherever it occurs, even if it looks harmless. Any
+ * other text is masked if it has the form of a credential, such as an API token.
  */
 import {
   createMask,
@@ -12,12 +14,14 @@ import {
   type Secret,
 } from "@gossip-glomers/trace";
 
-/** Log lines stay as the node wrote them, like its messages. */
+/** Masks the recorded values and their names. Leaves log lines unchanged, like the node's messages. */
 export function maskCode({ sources, executions }: RunCode, run: Run, secrets: readonly Secret[]): RunCode {
-  // The report shows the source anyway. A value that occurs there is usually a word such as `broadcast`.
+  // Do not mask a value that occurs in the source, because the report shows the source anyway. Such a value
+  // is usually an ordinary word, such as `broadcast`.
   const maskVariables = createMask(
     secrets.filter(({ value }) => !sources.some(({ text }) => text.includes(value))),
   );
+  // The generator yields the texts that the report shows anyway. A token that occurs in them needs no mask.
   const maskTokens = createTokenMask(function* () {
     // The name of a masked variable may look like a token.
     for (const { name } of secrets) yield name;
@@ -25,7 +29,7 @@ export function maskCode({ sources, executions }: RunCode, run: Run, secrets: re
     for (const { body } of run.messages.values()) yield printExactJson(body);
   });
   const mask = (text: string): string => maskTokens(maskVariables(text));
-  // Only the keys in a name are data, as in `sessions["…"]`.
+  // Look for tokens only in a name's subscripts, as in `sessions["…"]`, because the rest is source code.
   const maskName = (name: string): string => maskVariables(name).replace(/\[.*/s, maskTokens);
 
   function maskLine(line: ExecutedLine): ExecutedLine {

@@ -8,7 +8,7 @@ import { isPreemptible } from "../run/test.ts";
 import { type Budget, chooseHardeningBudget } from "../shrink/budget.ts";
 import { describeFailure, writeFailureRecord } from "../shrink/failure-record.ts";
 import { harden } from "../shrink/harden.ts";
-import { REGRESSION_TEST_FILE, regressionTestSource, runsToCatch } from "../shrink/regression-test.ts";
+import { countRunsToCatch, REGRESSION_TEST_FILE, renderRegressionTest } from "../shrink/regression-test.ts";
 import { showsSameFailure } from "../shrink/same-failure.ts";
 import { FINAL_REPEATS, shrink } from "../shrink/shrink.ts";
 import { Trials } from "../shrink/trials.ts";
@@ -25,11 +25,13 @@ interface ShrinkResult {
   readonly folder: string;
   readonly headline: string;
   readonly testFile: string;
+  /** Whether the failure depends on where a thread is preempted. */
   readonly isPreempted: boolean;
-  /** In real time, how many of `FINAL_REPEATS` runs failed. */
+  /** How many of `FINAL_REPEATS` reruns failed. Null in virtual time, where every rerun fails. */
   readonly failures: number | null;
   readonly runCount: number;
   readonly hasRunOutOfBudget: boolean;
+  /** Whether the budget's time limit applied, rather than its limit on events. */
   readonly isLimitedByTime: boolean;
   /** The budget for any further trials. */
   readonly remainingBudget: Budget;
@@ -48,6 +50,7 @@ export async function shrinkFailure(
   const trials = new Trials(showsFailure, found, searchBudget, { signal });
   const { run: smallest, failures } = await shrink(found, trials);
   const isLimitedByTime = budget.events === undefined || trials.isPastTimeLimit;
+  // Harden the script, so that it still fails after unrelated edits to the program (see `harden.ts`).
   const hardeningBudget = chooseHardeningBudget(budget, trials.remainingMs);
   const hardeningTrials = new Trials(showsFailure, found, hardeningBudget, { signal });
   const hardened = trials.isDeterministic ? await harden(smallest, hardeningTrials) : smallest;
@@ -63,10 +66,10 @@ export async function shrinkFailure(
     const { headline } = record;
 
     const testFile = join(folder, REGRESSION_TEST_FILE);
-    const runs = failures === null ? 1 : runsToCatch(failures / FINAL_REPEATS);
+    const runs = failures === null ? 1 : countRunsToCatch(failures / FINAL_REPEATS);
     // Shrinking turns preemption off if the failure does not need it.
     const isPreempted = isPreemptible(found.subject) && shrunk.options.preemptMs !== 0;
-    const source = regressionTestSource(
+    const source = renderRegressionTest(
       shrunk.again,
       headline,
       relative(folder, directory),

@@ -15,7 +15,7 @@ import { getScript } from "../shrink/changes.ts";
 import { getRun } from "../shrink/extract-script.ts";
 import { findLeadingError, showsSameFailure } from "../shrink/same-failure.ts";
 import { shrink } from "../shrink/shrink.ts";
-import { countParts, measure } from "../shrink/size.ts";
+import { countRemovable, measure } from "../shrink/size.ts";
 import { Trials } from "../shrink/trials.ts";
 
 /** Simulating this many events takes a few seconds. The time limit is a backstop for much slower machines. */
@@ -65,11 +65,11 @@ async function findSmallRun(
   const trials = new Trials(judgeTrial, found, BUDGET, { signal, mutesOutput: true });
   // Let the shrinker try other seeds only if the run is too large even for the HTML report. Other seeds
   // rarely help much.
-  const { run } = await shrink(found, trials, (candidate) => fits(candidate, "full-report"));
-  const isSmaller = countParts(measure(run)) < countParts(measure(found));
+  const { run } = await shrink(found, trials, (candidate) => fitsInView(candidate, "full-report"));
+  const isSmaller = countRemovable(measure(run)) < countRemovable(measure(found));
   // A smaller run helps even if it does not fit the short report, because fewer faults and events lead up to
   // the failure.
-  const isClearer = isSmaller || (fits(run, "screen") && !fits(found, "screen"));
+  const isClearer = isSmaller || (fitsInView(run, "screen") && !fitsInView(found, "screen"));
   return isClearer && !signal.aborted ? run : null;
 }
 
@@ -88,10 +88,10 @@ function lacksCause(found: CompletedRun): boolean {
   const [first] = outcome.judged.findings;
   if (first === undefined || !isUnexplained(first)) return false;
   // If the user scripted the operations, shrink the run only if it does not fit on the screen.
-  return getScript(found.options).operations.length === 0 || !fits(found, "screen");
+  return getScript(found.options).operations.length === 0 || !fitsInView(found, "screen");
 }
 
-function fits({ outcome }: CompletedRun, view: StoryView): boolean {
+function fitsInView({ outcome }: CompletedRun, view: StoryView): boolean {
   if (outcome.kind === "crashed") return false;
   const [first] = outcome.judged.findings;
   return first !== undefined && expandToWholeRun(outcome.judged.run, first, view) !== null;

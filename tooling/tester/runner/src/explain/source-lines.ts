@@ -19,15 +19,18 @@ import { vary } from "../run/test.ts";
 const MAX_SMALL_RUN_EVENTS = 2_000;
 
 /**
- * A warning gets source lines only for messages among this many events. A later one would need a replay of most
- * of a large run, which more than doubles the time of a pass.
+ * A warning gets source lines only for messages within this many events of the start. A later message would
+ * require replaying most of a large run, which more than doubles the time of a passing test.
  */
 const MAX_EVENTS_FOR_WARNINGS = 50_000;
 
 export interface SourceLineOptions {
   /** The limits that stopped the run, if any. The repeat must stop at the same place. */
   readonly limits?: Pick<RunControls, "maxMessages" | "budget">;
-  /** Further citations, besides the run's own findings. The repeat may stop after the last cited message. */
+  /**
+   * Further findings whose messages need source lines, besides the run's own. The rerun may stop after the
+   * last cited message.
+   */
   readonly cited?: readonly Finding[] | "any message";
 }
 
@@ -41,6 +44,7 @@ export async function withSourceLines(
   if (!run.omitsSourceLines || !hasSource(subject) || signal.aborted) return run;
   if (cited === undefined && !mayCiteLines(outcome)) return run;
   const controls = { ...limits, signal, again, omitsSourceLines: false, mutesOutput: true };
+  // If we know which messages the report cites, replay only up to the last of them.
   if (cited !== "any message" && outcome.kind === "judged" && !needsAllLines(outcome)) {
     const { run: traced, findings, status } = outcome.judged;
     const maxEvents = Math.max(

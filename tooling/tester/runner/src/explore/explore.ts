@@ -11,12 +11,15 @@
 import { hasEndedInStorm } from "@gossip-glomers/challenges";
 import { hasUnfiredFault, type RunOutcome, type TestOptions } from "@gossip-glomers/engine";
 import { seconds } from "@gossip-glomers/simulator";
-import { failureCause } from "../run/cause.ts";
+import { findFailureCause } from "../run/cause.ts";
 import type { RunControls } from "../run/run-test.ts";
 import type { ExploreLimits, ExploreProgress, ExploreResult } from "../run/worker-jobs.ts";
 import { getScript } from "../shrink/changes.ts";
 import { Schedule } from "./schedule.ts";
 import { StateSet } from "./state-set.ts";
+
+/** Timers may overtake messages until this long after the last operation. See `Bounds.horizon`. */
+const HORIZON_AFTER_OPERATIONS_NS = seconds(2);
 
 interface FinishedRun {
   readonly outcome: RunOutcome;
@@ -44,13 +47,14 @@ export async function explore<Run extends FinishedRun>(
 ): Promise<ExploreResult<Run>> {
   const deadline = performance.now() + budgetMs;
   const times = getScript(target.options).operations.map(({ at }) => at);
-  const bounds = { steps, losses, horizon: Math.max(0, ...times) + seconds(2) };
+  const bounds = { steps, losses, horizon: Math.max(0, ...times) + HORIZON_AFTER_OPERATIONS_NS };
   const states = new StateSet();
   const queue: (readonly number[])[] = [[]];
   let runs = 0;
   let hasFiredFaults = false;
   // The loop also visits the schedules that it appends.
   for (const choices of queue) {
+    // The search is breadth-first, so all schedules with fewer deviations than this one have been tried.
     const deviations = choices.filter((choice) => choice > 0).length - 1;
     onProgress({ states: states.count, runs });
     if (runs > 0 && (signal.aborted || performance.now() > deadline))
@@ -61,6 +65,7 @@ export async function explore<Run extends FinishedRun>(
     hasFiredFaults ||= !schedule.isPruned && !hasUnfiredFault(result.outcome);
     if (!schedule.isPruned && hasFailed(result, choices))
       return { states: states.count, runs, deviations, hasFiredFaults, failure: result };
+    // Queue each alternative at each new state: the same run up to that step, and then a different choice.
     for (const { step, choices: count } of schedule.branches) {
       const defaults = Array.from({ length: step - choices.length }, () => 0);
       for (let other = 1; other < count; other += 1) queue.push([...choices, ...defaults, other]);
@@ -77,5 +82,7 @@ async function runSchedule<Run>(schedule: Schedule, target: ExploreTarget<Run>):
 function hasFailed({ outcome }: FinishedRun, choices: readonly number[]): boolean {
   // A non-default schedule delays or drops messages. Treat it as a run with faults, so that operations are
   // not required to succeed.
-  return failureCause(outcome, choices.length > 0) !== null || hasEndedInStorm(outcome);
+  return (
+    findFailureCause(outcome, { mayBeUnavailable: choices.length > 0 }) !== null || hasEndedInStorm(outcome)
+  );
 }

@@ -1,6 +1,6 @@
 import { runOfEvents } from "@gossip-glomers/trace";
 import { runTest } from "../explain/run-and-explain.ts";
-import { failureCause } from "../run/cause.ts";
+import { findFailureCause } from "../run/cause.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { vary } from "../run/test.ts";
 import { withScript } from "../shrink/changes.ts";
@@ -18,5 +18,5 @@ export async function replayAsScript(found: CompletedRun, signal: AbortSignal): 
   const faults = extractMessageFaults(run, options.latencyMs);
   const scripted = vary(found, { options: withScript(options, { faults, operations }) });
   const result = await runTest(scripted, { signal });
-  return failureCause(result.outcome) === null ? null : result;
+  return findFailureCause(result.outcome) === null ? null : result;
 }

@@ -39,6 +39,7 @@ interface Refusal {
   readonly reason: string;
 }
 
+/** `chunks` holds the text of a pipe, which cannot be read a second time. It is null for a file. */
 export type Admission = Refusal | { readonly kind: "fits" | "uncertain"; readonly chunks: Buffer[] | null };
 
 /**
@@ -47,6 +48,7 @@ export type Admission = Refusal | { readonly kind: "fits" | "uncertain"; readonl
  */
 export async function admitHistory(path: string, limits: MemoryLimits): Promise<Admission> {
   const tightest = chooseTighter(limits.heap, limits.process);
+  // A history with at most this much text fits even in the worst case.
   const safeBytes = (countFreeBytes(tightest) - MAX_SEARCH_BYTES) / MAX_BYTES_PER_TEXT_BYTE;
   // Measure the whole folder, because a run also contains logs. A Maelstrom run contains a journal too.
   const folderBytes = isFile(path) ? 0 : measureDirectory(path);

@@ -1,4 +1,6 @@
-/** Prepares a command other than `check` to read a stored run that may be too large. */
+/**
+ * Checks that a stored run fits in memory, before a command reads it. `check` has its own mechanism for this.
+ */
 import { OptionError } from "@gossip-glomers/engine/data";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import { type Admission, admitHistory } from "./admit-history.ts";

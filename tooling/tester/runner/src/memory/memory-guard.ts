@@ -15,10 +15,13 @@ import {
   type MemoryLimits,
 } from "./limits.ts";
 
-/** V8 may give up once its old generation is this full, because collecting garbage then takes all the time. */
+/**
+ * We stop at this share of a limit, because V8 may abort once its old generation is so full that collecting
+ * garbage takes all the time.
+ */
 const MAX_SHARE = 0.8;
 
-/** A smaller process needs no watchdog thread, so most commands never start one. */
+/** The watchdog thread starts once the process uses this share of its free memory. Most commands never do. */
 const WATCHED_SHARE = 0.1;
 
 const POLL_INTERVAL_MS = 250;
@@ -45,7 +48,10 @@ export async function expectLargeInput(): Promise<void> {
   await startWatchdog?.();
 }
 
-/** For `check`, which reports each history that is too large, and continues with the others. */
+/**
+ * Turns the guard off. `check` does this, because it reports each history that is too large and continues
+ * with the others.
+ */
 export function stopGuardingMemory(): void {
   clearInterval(poll);
   startWatchdog = null;

@@ -1,6 +1,8 @@
 /**
- * Frees the trace of a failed attempt before its retry starts. A parsed trace takes five times the size of its
- * messages. Collecting garbage in such a heap stalls this thread for seconds, and it relays the retry's messages.
+ * Frees the trace of a failed attempt before its retry starts. We call this *abandoning* the attempt.
+ *
+ * A parsed trace takes five times the size of its messages. Collecting garbage in such a heap stalls this
+ * thread for seconds, which would delay the retry, because this thread relays its messages.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -17,16 +19,23 @@ export interface RunAttempt extends UnsavedRun, Attempt {
   readonly firstFinding?: ResultFinding | undefined;
 }
 
-/** After a retry for any other cause, the failure may stand, and its report needs the trace. */
+/**
+ * After a retry for one of these causes, the retry's result replaces the failure. After any other retry, the
+ * original failure may still decide the verdict, and its report then needs the trace.
+ */
 const ABANDONING_CAUSES: readonly Cause[] = ["budget", "storm experiment", "overlap", "load"];
 
-/** Extra tests are too small to matter. A failure with `failedAfter` stands if its retry gets less far. */
+/**
+ * Whether to abandon the failed attempt. Extra tests are kept, because their traces are small. An attempt
+ * with `failedAfter` is kept too, because it still decides the verdict if the retry ends before reaching that
+ * point.
+ */
 export function isAbandoned({ cause, failed }: Repeat<RunAttempt>): boolean {
   const isLarge = failed.planned.kind !== "extra";
   return isLarge && ABANDONING_CAUSES.includes(cause) && failed.facts.failedAfter === undefined;
 }
 
-/** Stores the attempt and drops its trace. This happens in place, because the retry loop refers to it. */
+/** Stores the attempt and drops its trace. Mutates the attempt, because the retry loop still refers to it. */
 export function abandonAttempt(attempt: RunAttempt, directory: string): void {
   Object.assign(attempt, summarize(attempt, directory));
   collectGarbage();
@@ -40,7 +49,10 @@ function summarize({ run, save, firstFinding }: RunAttempt, directory: string): 
   return { run: { ...run, outcome }, firstFinding: finding, save: () => folder, close() {} };
 }
 
-/** V8 would wait until the heap has grown much further. The flag is reset so that no node sees `gc`. */
+/**
+ * Forces a collection, because V8 would otherwise wait until the heap has grown much further. Resets the flag
+ * afterwards, so that no node sees `gc`.
+ */
 function collectGarbage(): void {
   setFlagsFromString("--expose-gc");
   runInNewContext("gc()");

@@ -49,7 +49,7 @@ function isMistake(event: TraceEvent): boolean {
   return event.thrown?.invalidReply !== undefined || readFailedAssertion(event) !== null;
 }
 
-/** Returns an executor whose official tests end early. Other runs are short already. */
+/** Returns an executor that ends official tests at the first mistake. The other runs are already short. */
 export function withEarlyEnd(part: Part, executor: Executor): Executor {
   async function start(planned: PlannedRun, options: StartOptions): Promise<UnsavedRun> {
     if (planned.isShortenedAtMistake !== true) return executor.start(planned, options);
@@ -59,7 +59,8 @@ export function withEarlyEnd(part: Part, executor: Executor): Executor {
     first.discard?.();
 
     const shorter = await executor.start(withTimeLimit(planned, monitor.shorterLimitSeconds), options);
-    // Judge it as an extra test, whose rules excuse a failure that may be due to the short time limit.
+    // Judge the shorter run by the rules for extra tests, which ignore a failure that may be due to the short
+    // time limit. If it does not fail, run the official test in full.
     const { problem, isOnlyRace } = examineRun(part, { ...planned, kind: "extra" }, shorter.run);
     if (problem !== null && !isOnlyRace) return shorter;
     shorter.discard?.();

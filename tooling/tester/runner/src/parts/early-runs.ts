@@ -1,4 +1,7 @@
-/** Starts a part's long runs before its short ones have ended, and tracks which runs overlapped. */
+/**
+ * Starts a part's later runs in the background, while its earlier runs are still in progress. Also tracks
+ * which runs overlapped, because an overlap can cause a failure in real time.
+ */
 import { setImmediate } from "node:timers/promises";
 import type { PlannedRun } from "@gossip-glomers/challenges";
 import type { UnsavedRun } from "../run/run-and-store.ts";
@@ -18,15 +21,15 @@ export class EarlyRuns {
   /**
    * Starts a run in the background, once the machine has room for it.
    *
-   * @param isBesideSimulation - whether a simulation is running. A simulation keeps a core busy, so we skip
+   * @param isDuringSimulation - whether a simulation is running. A simulation keeps a core busy, so we skip
    * the wait for an idle core. We wait only one event-loop turn, to let the current run claim its warm worker
    * first.
    */
-  startEarly(planned: PlannedRun, options: StartOptions, isBesideSimulation = false): void {
+  startEarly(planned: PlannedRun, options: StartOptions, isDuringSimulation = false): void {
     if (this.#early.has(planned)) return;
     const run = runBeside(
-      (background) => this.#start(planned, { ...options, background }, isBesideSimulation),
-      isBesideSimulation ? () => setImmediate(true) : this.#executor.hasRoom,
+      (background) => this.#start(planned, { ...options, background }, isDuringSimulation),
+      isDuringSimulation ? () => setImmediate(true) : this.#executor.hasRoom,
     );
     this.#early.set(planned, run);
   }
@@ -48,10 +51,10 @@ export class EarlyRuns {
     await Promise.all(cancelled);
   }
 
-  #start(planned: PlannedRun, options: StartOptions, isBesideSimulation = false): Promise<UnsavedRun> {
+  #start(planned: PlannedRun, options: StartOptions, isDuringSimulation = false): Promise<UnsavedRun> {
     this.#overlapped.delete(planned);
     this.#running.add(planned);
-    if (this.#running.size > 1 || isBesideSimulation)
+    if (this.#running.size > 1 || isDuringSimulation)
       for (const run of this.#running) this.#overlapped.add(run);
     return this.#executor.start(planned, options).finally(() => this.#running.delete(planned));
   }

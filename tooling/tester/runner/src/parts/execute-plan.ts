@@ -1,4 +1,10 @@
-/** Executes a plan's runs until there is enough evidence for a verdict, following the retry rules. */
+/**
+ * Executes a part's planned runs in order, until there is enough evidence for a verdict.
+ *
+ * A planned run may take several *attempts*, because the retry rules repeat a failure that the environment
+ * may have caused. A run *moves* from virtual to real time if virtual time cannot judge the program.
+ * Depending on the cause, the rest of the part moves with it.
+ */
 import {
   type Conditions,
   doesPartMove,
@@ -83,11 +89,11 @@ export async function executePlan(settings: PlanSettings): Promise<Execution> {
     const { counted, replaced, environmentProblem } = settlement;
     const runMove =
       counted.conditions.clock === start.clock ? null : findMove(settlement, settings.directory);
-    // The cause `shim` means that we suspected our shims and retried with a real process. If that retry
-    // had failed too, the run would have stayed in virtual time. We therefore could not announce the move
-    // until now.
-    const wasChecked = replaced.some(({ cause }) => cause === "shim");
-    if (runMove !== null && wasChecked && !signal.aborted) announceMove(settings, position, runMove);
+    // The cause `shim` means that we suspected our shims and retried with a real process. If that retry had
+    // failed too, the run would have stayed in virtual time. We therefore could not announce the move until
+    // now.
+    const wasShimSuspected = replaced.some(({ cause }) => cause === "shim");
+    if (runMove !== null && wasShimSuspected && !signal.aborted) announceMove(settings, position, runMove);
     if (runMove !== null && doesPartMove(runMove.cause, runs.length === 0)) partMove = runMove;
     const moved = runMove ?? partMove;
     runs.push({

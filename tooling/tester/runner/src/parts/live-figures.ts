@@ -1,4 +1,7 @@
-/** Follows the runs of a part with latency limits, and describes the official test's figures so far. */
+/**
+ * Estimates the official test's messages per operation and latencies while it runs, for the progress display.
+ * Applies only to parts with latency limits.
+ */
 import {
   formatMetric,
   IdleTrafficMeter,
@@ -19,7 +22,10 @@ export interface FigureWatch extends TraceSink {
 
 export class LiveFigures {
   readonly #part: Part;
-  /** Measures the smoke test, which has no faults. It may still be running when the official test starts. */
+  /**
+   * Measures the nodes' background traffic in the smoke test, which has no faults. That test may still be
+   * running when the official test starts.
+   */
   #idleTraffic = new IdleTrafficMeter();
 
   constructor(part: Part) {

@@ -1,8 +1,8 @@
-/** Reads a challenge's options. The challenge table stores them as a command line. */
+/** Reads a part's options, which the table of parts stores as a command line. */
 import { getOfficialOptions, type Part } from "@gossip-glomers/challenges";
 import type { Goal } from "@gossip-glomers/programs/find/discovery/name-fit";
 
-/** Returns the challenge's arguments for `test`, without a `--bin`. None of them is quoted. */
+/** Returns the part's arguments for `test`, without a `--bin`. None of them is quoted. */
 export function getTestArguments({ args }: Part): readonly string[] {
   return args.split(" ");
 }

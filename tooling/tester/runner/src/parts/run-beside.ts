@@ -25,7 +25,7 @@ export function runBeside<Run>(
   hasRoom: () => Promise<boolean>,
 ): BackgroundRun<Run> {
   const cancellation = new AbortController();
-  let isDecided = false;
+  let isClaimedOrCancelled = false;
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   let running: Promise<Run> | null = null;
 
@@ -36,17 +36,17 @@ export function runBeside<Run>(
   }
 
   async function startOnceThereIsRoom(): Promise<void> {
-    let isRoomy = false;
-    while (!isRoomy && !isDecided) isRoomy = await hasRoom();
-    if (isDecided) return;
+    let isRoomAvailable = false;
+    while (!isRoomAvailable && !isClaimedOrCancelled) isRoomAvailable = await hasRoom();
+    if (isClaimedOrCancelled) return;
     const { signal } = cancellation;
-    running = start({ signal, beforeJudging, isClaimed: () => isDecided && !signal.aborted });
+    running = start({ signal, beforeJudging, isClaimed: () => isClaimedOrCancelled && !signal.aborted });
     // Avoid an unhandled rejection. The caller of `claim` gets the error.
     await Promise.allSettled([running]);
   }
 
   async function claim(): Promise<Run | null> {
-    isDecided = true;
+    isClaimedOrCancelled = true;
     release();
     return running;
   }

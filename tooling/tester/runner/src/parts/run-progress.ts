@@ -1,4 +1,4 @@
-/** The progress of a part's runs. */
+/** Describes the progress of one run of a part. */
 import { formatMetric, nameRun, type Part, type PlannedRun, planRuns } from "@gossip-glomers/challenges";
 import { MessageCounter, type TestOptions } from "@gossip-glomers/engine";
 import { type Progress, seconds } from "@gossip-glomers/simulator";

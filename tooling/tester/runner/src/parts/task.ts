@@ -1,3 +1,4 @@
+/** The inputs for running one part of a challenge. */
 import type { Overlap, Part } from "@gossip-glomers/challenges";
 import type { Subject } from "@gossip-glomers/engine";
 
@@ -10,9 +11,11 @@ export interface PartTask {
   readonly seed: number;
   /** Arguments of `glomers test` that are added to every run. */
   readonly testArguments: readonly string[];
+  /** Whether to skip the extra tests, as `--maelstrom-compat` does. */
   readonly isOfficialOnly: boolean;
   /** True with `--virtual`. Runs then stay in virtual time, even if we cannot judge them there. */
   readonly isVirtualOnly: boolean;
+  /** What may run at the same time as one of this part's runs. */
   readonly overlapsWith: Overlap;
   readonly store: string;
   /**

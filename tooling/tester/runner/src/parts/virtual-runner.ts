@@ -1,6 +1,6 @@
 /**
- * Makes attempts in virtual time, including the control runs that check whether the simulation itself caused
- * a failure.
+ * Makes attempts in virtual time. After a failure, the retry rules may ask for a *control run*: a variant of
+ * the failed run that checks whether the simulation itself caused the failure.
  */
 import {
   type AttemptFacts,
@@ -107,13 +107,14 @@ async function runControl(
 ): Promise<AttemptFacts> {
   if (control === "watch for real I/O")
     return { ...facts, realTimeNeed: await findRealIo(run, signal), failedAfter: undefined };
-  const calmTest = withoutDisturbances(run);
-  if (control === "other seed") return checkForCrash(vary(calmTest, { seed: chooseOtherSeed(run) }), signal);
+  const undisturbedTest = withoutDisturbances(run);
+  if (control === "other seed")
+    return checkForCrash(vary(undisturbedTest, { seed: chooseOtherSeed(run) }), signal);
   // Replay the original message latencies and client order. Otherwise the control run might pass just because
   // its schedule was luckier.
   const { events } = run.outcome;
   const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
-  return checkForCrash(calmTest, signal, { baseline });
+  return checkForCrash(undisturbedTest, signal, { baseline });
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Turns a run into its result. */
+/** Converts a run to its `Result`, the plain data behind `--json` and `--junit`. */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,8 @@
 /**
- * Decides whether a run counts as a failure, and names its cause. The checkers' anomalies decide. The name is
- * the kind of the first error finding, and sweeps treat two failures with the same name as the same bug.
+ * Decides whether a run counts as a failure, and names its *cause*.
+ *
+ * The checkers' anomalies decide whether the run failed. The cause is the kind of the first error finding,
+ * and sweeps treat two failures with the same cause as the same bug.
  */
 
 import { hasEndedInStorm } from "@gossip-glomers/challenges";
@@ -13,42 +15,48 @@ import { hasFaults } from "@gossip-glomers/trace";
 const MIN_SUCCESSES = 50;
 
 /**
- * An injected fault can cause these by making a correct node unavailable. A missed `--availability` is not among
- * them, because the user has stated how much unavailability is acceptable.
+ * The anomalies that a correct node can have if an injected fault makes it unavailable. A missed
+ * `--availability` is not among them, because the user has stated how much unavailability is acceptable.
  */
 const UNAVAILABILITY: readonly AnomalyKind[] = ["never-ok", "nothing-checked", "silence", "unanswered-type"];
 
 /**
- * Returns the cause of a failure, or null if the run is valid or inconclusive. Also returns null if the nodes
- * were merely unavailable, and the injected faults can explain that.
+ * Returns the cause of a failure, or null if the run is valid or inconclusive.
  *
- * @param hadFaults - whether faults were injected; by default, whether the run shows any
+ * @param options.mayBeUnavailable - whether to also return null if the nodes were merely unavailable. By
+ * default, that is allowed if the run had faults.
  */
-export function failureCause(outcome: RunOutcome, hadFaults = hasRunFaults(outcome)): string | null {
-  if (!countsAsFailure(outcome, hadFaults)) return null;
+export function findFailureCause(
+  outcome: RunOutcome,
+  { mayBeUnavailable = hasRunFaults(outcome) }: { readonly mayBeUnavailable?: boolean } = {},
+): string | null {
+  if (!countsAsFailure(outcome, mayBeUnavailable)) return null;
   if (outcome.kind === "crashed") return "crash";
-  const [first] = errorFindings(outcome);
+  const [first] = listErrorFindings(outcome);
   if (first?.kind === "broken-invariant") return `${first.kind}: ${first.signature}`;
   return first?.kind ?? "invalid";
 }
 
-function countsAsFailure(outcome: UnexplainedOutcome, hadFaults: boolean): boolean {
+function countsAsFailure(outcome: UnexplainedOutcome, mayBeUnavailable: boolean): boolean {
   if (outcome.kind === "crashed") return true;
   // Ignore a run that a message storm cut short. Its errors may only be due to the early end.
   if (hasEndedInStorm(outcome)) return false;
   const { valid, listAnomalies } = outcome.judged;
-  const reasons = new Set(listAnomalies().flatMap(({ kind, isTolerated }) => (isTolerated ? [] : kind)));
-  if (reasons.size === 0) return valid === false;
-  if (!hadFaults || [...reasons].some((kind) => !UNAVAILABILITY.includes(kind))) return true;
-  // A fault can make one type of operation fail throughout. It explains the rest only if few operations succeeded.
-  const areOnlyFailures = reasons.has("never-ok") && !reasons.has("silence");
-  return !areOnlyFailures && countSucceeded(outcome) >= MIN_SUCCESSES;
+  const anomalies = listAnomalies().filter(({ isTolerated }) => !isTolerated);
+  const kinds = anomalies.map(({ kind }) => kind);
+  if (kinds.length === 0) return valid === false;
+  const isOnlyUnavailable = kinds.every((kind) => UNAVAILABILITY.includes(kind));
+  if (!mayBeUnavailable || !isOnlyUnavailable) return true;
+  // A fault can make every operation of one type fail, even while many others succeed.
+  if (kinds.includes("never-ok") && !kinds.includes("silence")) return false;
+  // A fault explains any other unavailability only if few operations succeeded.
+  return countSucceeded(outcome) >= MIN_SUCCESSES;
 }
 
 /** Returns the crash signature if the whole run or a single node crashed. Returns null for other failures. */
 export function findCrashSignature(outcome: RunOutcome): string | null {
   if (outcome.kind === "crashed") return outcome.signature ?? null;
-  const [first] = errorFindings(outcome);
+  const [first] = listErrorFindings(outcome);
   return first?.kind === "exited" ? (first.signature ?? null) : null;
 }
 
@@ -62,17 +70,18 @@ export function nameFailure(cause: string, outcome: RunOutcome): string {
 }
 
 /**
- * A more lenient `failureCause` for a sweep's random runs. If few operations succeeded, we excuse
- * unavailability even without injected faults. A slow network or the first leader election can make every
+ * A more lenient `findFailureCause` for a sweep's random runs. If few operations succeeded, unavailability is
+ * no failure even without injected faults. A slow network or the first leader election can make every
  * operation of one type fail by chance.
  */
-export function sweepFailureCause(outcome: RunOutcome): string | null {
-  return failureCause(outcome, hasRunFaults(outcome) || countSucceeded(outcome) < MIN_SUCCESSES);
+export function findSweepFailureCause(outcome: RunOutcome): string | null {
+  const mayBeUnavailable = hasRunFaults(outcome) || countSucceeded(outcome) < MIN_SUCCESSES;
+  return findFailureCause(outcome, { mayBeUnavailable });
 }
 
 /** Whether the run's first error says that some operation type never succeeded. */
 export function isNoSuccess(outcome: RunOutcome): boolean {
-  const kind = errorFindings(outcome)[0]?.kind;
+  const kind = listErrorFindings(outcome)[0]?.kind;
   return (kind === "never-ok" || kind === "unexpected-exception") && !hasEndedInStorm(outcome);
 }
 
@@ -80,7 +89,7 @@ export function isNoSuccess(outcome: RunOutcome): boolean {
  * Maps each warning kind to the headline of its first warning. Skips routine warnings that correct nodes also
  * get.
  */
-export function notableWarnings(outcome: RunOutcome): ReadonlyMap<string, string> {
+export function listNotableWarnings(outcome: RunOutcome): ReadonlyMap<string, string> {
   const findings = outcome.kind === "crashed" ? [] : outcome.judged.findings;
   const warnings = findings.filter(
     (finding) => finding.severity === "warning" && !getTraits(finding).isRoutineWarning,
@@ -88,7 +97,7 @@ export function notableWarnings(outcome: RunOutcome): ReadonlyMap<string, string
   return new Map(warnings.toReversed().map(({ kind, story }) => [kind, story.headline]));
 }
 
-function errorFindings(outcome: RunOutcome): readonly Finding[] {
+function listErrorFindings(outcome: RunOutcome): readonly Finding[] {
   if (outcome.kind === "crashed") return [];
   return outcome.judged.findings.filter(isReasonForVerdict);
 }

@@ -36,29 +36,36 @@ export async function mapConcurrentlyInOrder<Item, Result>(
   consume: (result: Result) => void,
 ): Promise<void> {
   const controllers = new Set<AbortController>();
-  const waiting = new Map<number, { readonly result: Result }>();
+  /** The results that are waiting for an earlier item, by index. */
+  const finished = new Map<number, { readonly result: Result }>();
   let nextIndex = 0;
   let hasFailed = false;
   const isOver = (): boolean => hasFailed || shouldStop();
+
+  function consumeFinished(): void {
+    for (;;) {
+      const next = finished.get(nextIndex);
+      if (next === undefined || isOver()) return;
+      finished.delete(nextIndex);
+      nextIndex += 1;
+      consume(next.result);
+    }
+  }
+
   await forEachConcurrently([...items.entries()], concurrency, isOver, async ([index, item]) => {
     const controller = new AbortController();
     controllers.add(controller);
     try {
-      waiting.set(index, { result: await task(item, controller.signal) });
-      for (
-        let next = waiting.get(nextIndex);
-        next !== undefined && !isOver();
-        next = waiting.get(nextIndex)
-      ) {
-        waiting.delete(nextIndex++);
-        consume(next.result);
-      }
+      finished.set(index, { result: await task(item, controller.signal) });
+      consumeFinished();
     } catch (error) {
       hasFailed = true;
       throw error;
     } finally {
       controllers.delete(controller);
-      if (isOver()) for (const other of controllers) other.abort("no longer needed");
+      if (isOver()) {
+        for (const other of controllers) other.abort("no longer needed");
+      }
     }
   });
 }

@@ -1,4 +1,6 @@
-/** Describes a run that is not yet reported. */
+/**
+ * Formats the text that is shown before a run's report is ready: its progress line, and its early headline.
+ */
 import type { RunOutcome } from "@gossip-glomers/engine";
 import { summarizeRun } from "@gossip-glomers/report";
 import { escapeControls } from "@gossip-glomers/report/terminal";

@@ -1,4 +1,7 @@
-/** Withholds the verdict if a node crashes in a copy that omits some of the user's files, because it may need them. */
+/**
+ * Nodes run in a copy of the user's folder, and that copy may omit files. If a node then crashes, it may have
+ * needed one of them, so we stop with an error instead of giving a verdict.
+ */
 import { basename } from "node:path";
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import { getStatus, hasFailed, OptionError, type RunOutcome } from "@gossip-glomers/engine";
@@ -8,13 +11,13 @@ import { escapeControls } from "@gossip-glomers/report/terminal";
 import { bodyField } from "@gossip-glomers/trace";
 
 /** Maelstrom's error code for a handler that has thrown. */
-const CRASH = 13;
+const CRASH_ERROR_CODE = 13;
 
-const WAYS_OUT =
+const ADVICE =
   "Move what is left out to another place, or give the program a smaller folder of its own. " +
   "If the nodes need a subfolder that you move, leave a symbolic link to it.";
 
-const WAY_OUT_FOR_PROCESSES =
+const ADVICE_FOR_PROCESSES =
   'To run the nodes in the folder itself, start them with env, as in --bin "env python3 node.py".';
 
 export class CrashInIncompleteCopy extends OptionError {
@@ -40,9 +43,10 @@ export function refuseCrashInIncompleteCopy(outcome: RunOutcome, circumstances: 
   const omissions = describeOmissions(copy);
   if (copy === undefined || omissions === null || !hasFailed(getStatus(outcome))) return;
   const nodeError = findNodeError(outcome);
-  // An interruption also fails the setup.
+  // Ignore a failed setup after an interruption, because the interruption may have caused it.
   const hasSetupFailed = outcome.kind === "crashed" && outcome.hasSetupFailed === true && !signal?.aborted;
-  // Most libraries catch a handler's exception, so the node reports it and keeps running.
+  // Also count an error that names an omitted file. Most libraries catch a handler's exception, so the node
+  // reports it and keeps running.
   const namesOmission = copy.omitted.values().some((path) => containsName(nodeError ?? "", basename(path)));
   if (findExitedNode(outcome) === undefined && !hasSetupFailed && !namesOmission) return;
 
@@ -50,7 +54,7 @@ export function refuseCrashInIncompleteCopy(outcome: RunOutcome, circumstances: 
     "A node crashed, perhaps because it needs a file that is left out. So this run has no verdict.",
     ...(nodeError === null ? [] : [`The node's error: ${nodeError}`]),
     `${omissions}.`,
-    areProcesses ? `${WAYS_OUT} ${WAY_OUT_FOR_PROCESSES}` : WAYS_OUT,
+    areProcesses ? `${ADVICE} ${ADVICE_FOR_PROCESSES}` : ADVICE,
   ];
   throw new CrashInIncompleteCopy(lines.map(escapeControls).join("\n"), nodeError);
 }
@@ -71,7 +75,7 @@ export function findNodeError(outcome: RunOutcome): string | null {
 
 function findCrashReply({ events }: RunOutcome): string | null {
   const sends = events.filter((event) => event.kind === "send");
-  const reply = sends.find((send) => bodyField(send, "code") === CRASH);
+  const reply = sends.find((send) => bodyField(send, "code") === CRASH_ERROR_CODE);
   const text = reply && bodyField(reply, "text");
   return typeof text === "string" ? text : null;
 }

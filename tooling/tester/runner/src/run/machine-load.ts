@@ -46,7 +46,7 @@ interface Instant {
   readonly activeMs: number;
 }
 
-/** Starts measuring when it is created. */
+/** Samples the waits of this process and the nodes. Starts measuring when it is created. */
 export class LoadMonitor {
   readonly #scheduler = new Scheduler();
   readonly #ledger = new WaitLedger(this.#scheduler.read([]));

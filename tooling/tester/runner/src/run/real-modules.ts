@@ -1,4 +1,7 @@
-/** The caveats of a run whose server fell back to Node's real modules. */
+/**
+ * A server normally imports simulated versions of Node's modules, such as `node:fs`. If those lack a feature,
+ * it falls back to the real modules. This file describes how that may have affected the run.
+ */
 import { getStatus, hasFailed } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { CompletedRun } from "./run-test.ts";

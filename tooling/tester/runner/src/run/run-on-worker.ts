@@ -32,8 +32,8 @@ export async function runOnWorker(subject: ResolvedModule, config: WorkerRunConf
 }
 
 /**
- * Like `runOnWorker`, but the worker judges the run first. A passing run then costs this thread nothing, and
- * most runs of a sweep pass.
+ * *Screens* a run: like `runOnWorker`, but the worker judges the run first, and sends only a summary if it
+ * passes. A passing run then costs this thread nothing, and most runs of a sweep pass.
  */
 export async function screenInWorker(
   subject: ResolvedModule,

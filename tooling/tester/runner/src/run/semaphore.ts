@@ -17,7 +17,9 @@ export class Semaphore {
   }
 
   #serveQueue(): void {
-    for (let next = this.#queue[0]; next !== undefined && next.count <= this.#free; next = this.#queue[0]) {
+    for (;;) {
+      const [next] = this.#queue;
+      if (next === undefined || next.count > this.#free) return;
       const { count, grant } = next;
       this.#queue.shift();
       this.#free -= count;

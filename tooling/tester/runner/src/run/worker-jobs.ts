@@ -4,7 +4,7 @@ import type { RunConfig } from "@gossip-glomers/engine";
 import type { RecordingRequest } from "@gossip-glomers/host/worker/record-run";
 import type { Progress } from "@gossip-glomers/simulator";
 import type { Execution, Nanoseconds } from "@gossip-glomers/trace";
-import type { Service } from "./service.ts";
+import type { Availability } from "./availability.ts";
 import type { TestCase } from "./test.ts";
 
 export type Job = RunJob | ExploreJob | RecordJob;
@@ -80,5 +80,5 @@ export interface PassedRun {
   readonly longestPause: Nanoseconds;
   /** The headline of the first warning of each kind. */
   readonly warnings: ReadonlyMap<string, string>;
-  readonly service: Service | null;
+  readonly availability: Availability | null;
 }

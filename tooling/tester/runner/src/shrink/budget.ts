@@ -18,10 +18,16 @@ export const REAL_TIME_SECONDS = 120;
  */
 const MAX_EVENTS = 600_000;
 
-/** Stops a search whose work the events do not reflect. A machine that is merely busy should not reach it. */
+/**
+ * A time limit for a search that is slow despite few events. It is high enough that a merely busy machine
+ * does not reach it.
+ */
 const BACKSTOP_SECONDS = 300;
 
-/** A hardening step gets this fraction of the events in addition, because the search may use them all. */
+/**
+ * Each step after the search, such as `harden`, gets this fraction of the events as an extra budget, because
+ * the search may have used them all.
+ */
 const HARDENING_FRACTION = 0.1;
 
 /**
@@ -31,8 +37,9 @@ const HARDENING_FRACTION = 0.1;
 export function chooseBudget(subject: TestSubject, seconds: number | null, failureCount = 1): Budget {
   if (seconds !== null || subject.kind === "bin")
     return { ms: ((seconds ?? REAL_TIME_SECONDS) * 1000) / failureCount };
-  // Slower languages get fewer events. A message causes two, so this allows half of the traffic that the
-  // runtime simulates in 30 s, and leaves the other half of that time for judging the runs.
+  // Slower languages get fewer events. `runtime.budget.messages` is the traffic that the runtime simulates in
+  // 30 s. A message causes two events, so this allows half of that traffic, and leaves the rest of the time
+  // for judging the runs.
   const events =
     subject.kind === "module" ? Math.min(MAX_EVENTS, subject.runtime.budget.messages) : MAX_EVENTS;
   return { ms: (BACKSTOP_SECONDS * 1000) / failureCount, events: events / failureCount };

@@ -1,12 +1,31 @@
 /**
  * The shrinker's transformations. Each is a pure function from the options of a run to those of a simpler
  * run.
+ *
+ * A scripted operation identifies its client by a `thread` number, as in Jepsen. With n nodes, thread t sends
+ * its requests to node t mod n, and is that node's client number floor(t / n).
  */
 import { affectsNoLink, type TestOptions } from "@gossip-glomers/engine";
-import { type Script, seconds } from "@gossip-glomers/simulator";
+import { type Script, type ScriptedFault, type ScriptedOperation, seconds } from "@gossip-glomers/simulator";
 import type { Nanoseconds } from "@gossip-glomers/trace";
 
 const EMPTY_SCRIPT: Script = { faults: [], operations: [] };
+
+/**
+ * The defaults of the options that control random operations and faults. A script makes them irrelevant, so we
+ * reset them, and the replay command then omits them.
+ */
+const GENERATOR_DEFAULTS = {
+  nemesisIntervalSeconds: 10,
+  keyCount: null,
+  maxTxnLength: 4,
+  maxWritesPerKey: 16,
+  assignShare: null,
+  ownKeys: false,
+  evenTurns: false,
+};
+const DEFAULT_RATE = 5;
+const DEFAULT_TIME_LIMIT_SECONDS = 60;
 
 export function getScript({ script }: TestOptions): Script {
   return script ?? EMPTY_SCRIPT;
@@ -28,18 +47,13 @@ export function withScript(options: TestOptions, script: Script): TestOptions {
   return {
     ...options,
     concurrency: clientsPerNode * nodes.length,
-    // A script makes the generator options irrelevant. Reset them to their defaults, so that the replay
-    // command omits them.
-    nemesisIntervalSeconds: 10,
-    keyCount: null,
-    maxTxnLength: 4,
-    maxWritesPerKey: 16,
-    assignShare: null,
-    ownKeys: false,
-    evenTurns: false,
+    ...GENERATOR_DEFAULTS,
     // If the script has no operations, set the rate to 0. Otherwise the run would generate random operations.
-    rate: hasOperations ? 5 : 0,
-    timeLimitSeconds: Math.max(minTimeLimitSeconds, hasOperations ? 60 : measureDurationSeconds(options)),
+    rate: hasOperations ? DEFAULT_RATE : 0,
+    timeLimitSeconds: Math.max(
+      minTimeLimitSeconds,
+      hasOperations ? DEFAULT_TIME_LIMIT_SECONDS : measureDurationSeconds(options),
+    ),
     nemesis: [],
     faults: [],
     aim: false,
@@ -76,14 +90,16 @@ export function withoutIdleClients(options: TestOptions): TestOptions {
 /** Ends the main phase at `end`. In virtual time, earlier events are unaffected. */
 export function withEndAt(options: TestOptions, end: Nanoseconds): TestOptions {
   const { script, timeLimitSeconds } = options;
-  const isEndless = getScript(options).operations.length === 0;
-  const limit = isEndless ? Math.min(timeLimitSeconds, Math.ceil(end / 1e6) / 1e3) : timeLimitSeconds;
+  const runsUntilTimeLimit = getScript(options).operations.length === 0;
+  const limit = runsUntilTimeLimit
+    ? Math.min(timeLimitSeconds, Math.ceil(end / 1e6) / 1e3)
+    : timeLimitSeconds;
   if (script === null) return { ...options, timeLimitSeconds: limit };
   const faults = script.faults.filter(({ from }) => from < end);
   const operations = script.operations.filter(({ at }) => at < end);
   // If no operations remain, the run would generate random ones. `withScript` prevents that by setting the
   // rate to 0.
-  if (!isEndless && operations.length === 0)
+  if (!runsUntilTimeLimit && operations.length === 0)
     return withEndAt(withScript(options, { faults, operations }), end);
   return { ...options, timeLimitSeconds: limit, script: { faults, operations } };
 }
@@ -123,27 +139,28 @@ export function withoutNode(options: TestOptions, removed: string): TestOptions 
   if (kept.length === 0) return options;
   const renumber = (node: string): string => (kept.includes(node) ? `n${kept.indexOf(node)}` : node);
   const { faults, operations } = getScript(options);
+  const nodes = kept.map(renumber);
   const slow = [...options.slowMs].filter(([node]) => node !== removed);
   const slowMs = new Map(slow.map(([node, ms]) => [renumber(node), ms]));
-  return withScript(
-    { ...options, nodes: kept.map(renumber), slowMs },
-    {
-      faults: faults
-        .map((fault) => ({
-          ...fault,
-          targets: fault.targets
-            .map((target) => target.split("->"))
-            .filter((ends) => !ends.includes(removed))
-            .map((ends) => ends.map(renumber).join("->")),
-        }))
-        .filter((fault) => fault.targets.length > 0 && !affectsNoLink(fault, kept.map(renumber))),
-      operations: operations.flatMap((operation) => {
-        const node = options.nodes[operation.thread % options.nodes.length] ?? removed;
-        const client = Math.floor(operation.thread / options.nodes.length);
-        return node === removed ? [] : [{ ...operation, thread: kept.indexOf(node) + client * kept.length }];
-      }),
-    },
-  );
+
+  const keptFaults: ScriptedFault[] = [];
+  for (const fault of faults) {
+    // A target is a node, or a link such as `n0->n1`.
+    const keptTargets = fault.targets
+      .map((target) => target.split("->"))
+      .filter((ends) => !ends.includes(removed));
+    const renumbered = { ...fault, targets: keptTargets.map((ends) => ends.map(renumber).join("->")) };
+    if (keptTargets.length > 0 && !affectsNoLink(renumbered, nodes)) keptFaults.push(renumbered);
+  }
+
+  const keptOperations: ScriptedOperation[] = [];
+  for (const operation of operations) {
+    const node = options.nodes[operation.thread % options.nodes.length] ?? removed;
+    if (node === removed) continue;
+    const client = Math.floor(operation.thread / options.nodes.length);
+    keptOperations.push({ ...operation, thread: kept.indexOf(node) + client * kept.length });
+  }
+  return withScript({ ...options, nodes, slowMs }, { faults: keptFaults, operations: keptOperations });
 }
 
 /** Spaces the script's events evenly, keeping their order. */

@@ -29,11 +29,14 @@ export function withDistinctValues(options: TestOptions): TestOptions {
   const { faults, operations } = getScript(options);
   const isCounter = options.workload.endsWith("counter");
   if (options.workloadFile !== null || (isCounter && operations.length > MAX_DELTAS)) return options;
+  /** Numbers the distinct values in order of first appearance. The key is a value's owner and the value. */
   const indices = new Map<string, number>();
   const oldValues: number[] = [];
   const rename: Rename = (value, owner) => {
-    const name = `${owner} ${value}`;
-    const index = indices.getOrInsertComputed(name, () => oldValues.push(value) - 1);
+    const index = indices.getOrInsertComputed(`${owner} ${value}`, () => {
+      oldValues.push(value);
+      return oldValues.length - 1;
+    });
     if (!isCounter) return VALUE_STEP * (index + 1);
     return value < 0 ? -(2 ** index) : 2 ** index;
   };
@@ -41,10 +44,15 @@ export function withDistinctValues(options: TestOptions): TestOptions {
     ...operation,
     value: renameValues(operation, index, rename),
   }));
-  const areDistinct = new Set([0, ...oldValues]).size > oldValues.length;
-  return areDistinct ? options : { ...options, script: { faults, operations: renamed } };
+  const areDistinctAndNonzero = !oldValues.includes(0) && new Set(oldValues).size === oldValues.length;
+  return areDistinctAndNonzero ? options : { ...options, script: { faults, operations: renamed } };
 }
 
+/**
+ * Renames the values that an operation writes. Its `value` is a number (an add or a broadcast), a key and a
+ * value (a write or a cas), or a list of micro-operations (a transaction). A bare number is scoped to its
+ * operation.
+ */
 function renameValues({ f, value }: ScriptedOperation, index: number, rename: Rename): Datum {
   if (typeof value === "number") return rename(value, index);
   if (!isVector(value)) return value;

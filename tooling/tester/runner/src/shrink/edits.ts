@@ -1,8 +1,11 @@
 /**
  * Lists the edits that the shrinker tries, most aggressive first.
  *
- * An edit names what it removes by identity, not by position. So it still applies after other edits have
- * been accepted, and does nothing if its target is gone.
+ * An edit names what it removes by identity, not by position. So it still applies after other edits have been
+ * accepted, and does nothing if its target is gone.
+ *
+ * As in delta debugging, we remove *chunks* of a list: the whole list, then halves, then quarters. The edits
+ * for one chunk size form a *level*.
  */
 import { listUnfiredFaults, type TestOptions } from "@gossip-glomers/engine";
 import type { ScriptedFault, ScriptedOperation } from "@gossip-glomers/simulator";
@@ -20,10 +23,14 @@ import {
   withScript,
   withShorterGaps,
 } from "./changes.ts";
-import { findCompletions, findFailureTime, getRun } from "./extract-script.ts";
-import { partitionOperations } from "./witness.ts";
+import { findCompletions, findFailureTime } from "./cited-operations.ts";
+import { getRun } from "./extract-script.ts";
+import { groupByCitation } from "./witness.ts";
 
 export type Edit = (options: TestOptions) => TestOptions;
+
+/** Edits grouped by chunk size, with the largest chunks first. */
+type Levels = readonly (readonly Edit[])[];
 
 /**
  * Earlier end times to try, as fractions of the failure time. They help when the report cites a late
@@ -52,7 +59,7 @@ export function cutTime(run: CompletedRun, fraction: number): Edit {
 
 /** Lists edits that remove all or most operations not cited by the finding, earliest first. */
 export function listWitnessEdits(run: CompletedRun): readonly Edit[] {
-  const { others } = partitionOperations(run);
+  const { others } = groupByCitation(run);
   return KEPT_FRACTIONS.map((kept) =>
     removeOperations(others.slice(0, Math.ceil((1 - kept) * others.length))),
   );
@@ -77,10 +84,7 @@ export function listNetworkEdits(): readonly Edit[] {
     (options) => withoutPreemption(withConstantLatency(withReliableNetwork(options))),
     (options) => withConstantLatency(withReliableNetwork(options)),
     withConstantLatency,
-    ...resets.map(
-      (reset): Edit =>
-        (options) => ({ ...options, ...reset }),
-    ),
+    ...listEditsFor(resets, (options, reset) => ({ ...options, ...reset })),
     withoutPreemption,
   ];
 }
@@ -102,16 +106,20 @@ export function listRemovals(run: CompletedRun): readonly Edit[] {
     (options) => withLatency(options, 0),
     ...faults.flatMap(listTargetRemovals),
     // Remove the last node first, because removing a node renumbers the later ones.
-    ...run.options.nodes.toReversed().map(
-      (node): Edit =>
-        (options) =>
-          withoutNode(options, node),
-    ),
+    ...listEditsFor(run.options.nodes.toReversed(), withoutNode),
   ];
 }
 
+/** Returns one edit per argument, which applies `change` with that argument. */
+function listEditsFor<Argument>(
+  args: readonly Argument[],
+  change: (options: TestOptions, argument: Argument) => TestOptions,
+): readonly Edit[] {
+  return args.map((argument) => (options) => change(options, argument));
+}
+
 /** Orders several kinds of edit by chunk size, so that all large chunks are tried before any small one. */
-function interleaveLevels(levelsByKind: readonly (readonly (readonly Edit[])[])[]): readonly Edit[] {
+function interleaveLevels(levelsByKind: readonly Levels[]): readonly Edit[] {
   const depth = Math.max(...levelsByKind.map(({ length }) => length));
   const edits: Edit[] = [];
   for (let level = 0; level < depth; level += 1) {
@@ -160,23 +168,8 @@ export function listOperationRemovals(run: CompletedRun): readonly Edit[] {
  * in each group that preserves the failure is applied.
  */
 export const TIDYING_EDITS: readonly (readonly Edit[])[] = [
-  [
-    ...[1, 0.1, 0.01].map(
-      (step): Edit =>
-        (options) =>
-          withEvenSpacing(options, step),
-    ),
-    ...[0.5, 1, 2].map(
-      (gap): Edit =>
-        (options) =>
-          withShorterGaps(options, gap),
-    ),
-  ],
-  [1, 2, 3].map(
-    (digits): Edit =>
-      (options) =>
-        withRoundedTimes(options, digits),
-  ),
+  [...listEditsFor([1, 0.1, 0.01], withEvenSpacing), ...listEditsFor([0.5, 1, 2], withShorterGaps)],
+  listEditsFor([1, 2, 3], withRoundedTimes),
   [withRoundedDelays],
 ];
 
@@ -184,9 +177,9 @@ export const TIDYING_EDITS: readonly (readonly Edit[])[] = [
  * Lists operation removals by chunk size. The operations that the finding cites are removed last, because
  * they are usually necessary for the failure, and often sufficient.
  */
-function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
+function listOperationLevels(run: CompletedRun): Levels {
   const { operations } = getScript(run.options);
-  const { cited, others } = partitionOperations(run);
+  const { cited, others } = groupByCitation(run);
   const [whole = [], ...parts] = listChunkLevels(others);
   // A whole type of operation, such as the reads, is often irrelevant.
   const types = [...Map.groupBy(others, ({ f }) => f).values()];
@@ -199,7 +192,7 @@ function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
  * such faults: one per link of a stalled node, or one per message from `listScriptedNetworks`. Even when
  * every fault is needed, a single merged fault may reproduce the failure.
  */
-function listMergeLevels(faults: readonly ScriptedFault[]): readonly (readonly (readonly Edit[])[])[] {
+function listMergeLevels(faults: readonly ScriptedFault[]): readonly Levels[] {
   const onLinks = faults.filter(({ verb, targets }) => LINK_VERBS.has(verb) && targets.every(isLink));
   return [...Map.groupBy(onLinks, ({ verb }) => verb).values()].map((group) =>
     listChunkLevels(group).map((chunks) => chunks.map(mergeFaults)),
@@ -285,7 +278,10 @@ function listTargetRemovals(fault: ScriptedFault): readonly Edit[] {
   });
 }
 
-/** Names the fault by its position, so apply it only while no fault is added or removed. */
+/**
+ * Returns an edit that changes one fault. It identifies the fault by position, so it is valid only while no
+ * fault is added or removed.
+ */
 export function changeFault(faultIndex: number, change: Partial<ScriptedFault>): Edit {
   return (options) => {
     const { faults, operations } = getScript(options);

@@ -1,13 +1,7 @@
 /** Turns what happened in a run into a script that reproduces it. */
 
 import { countClients, type RunOutcome, type TestOptions } from "@gossip-glomers/engine";
-import {
-  milliseconds,
-  type Script,
-  type ScriptedFault,
-  type ScriptedOperation,
-  seconds,
-} from "@gossip-glomers/simulator";
+import { milliseconds, type Script, type ScriptedFault, seconds } from "@gossip-glomers/simulator";
 import {
   type Fault,
   type Grudge,
@@ -18,7 +12,6 @@ import {
   runOfEvents,
   summarizePartition,
 } from "@gossip-glomers/trace";
-import type { CompletedRun } from "../run/run-test.ts";
 
 /** Returns the outcome's `Run`. A crashed run was never judged, so we build its `Run` from the events. */
 export function getRun(outcome: RunOutcome): Run {
@@ -79,10 +72,10 @@ export function withActualKills(run: Run, options: TestOptions): TestOptions {
   const waitsForEvent = ({ point }: ScriptedFault): boolean => point !== undefined;
   if (script === null || !script.faults.some(waitsForEvent)) return options;
   const timed = script.faults.filter((fault) => !waitsForEvent(fault));
-  const struck = extractScript(run, options).faults.filter(waitsForEvent);
+  const triggered = extractScript(run, options).faults.filter(waitsForEvent);
   return {
     ...options,
-    script: { ...script, faults: [...timed, ...struck].toSorted((a, b) => a.from - b.from) },
+    script: { ...script, faults: [...timed, ...triggered].toSorted((a, b) => a.from - b.from) },
   };
 }
 
@@ -93,55 +86,7 @@ function extractOperations(mainPhase: readonly Operation[], concurrency: number)
   });
 }
 
-/**
- * Maps each scripted operation to its completion in the history. A client's nth operation matches that
- * client's nth completion.
- */
-export function findCompletions(
-  run: Run,
-  options: TestOptions,
-): ReadonlyMap<ScriptedOperation, Operation | undefined> {
-  const completions = run.history.filter(({ type, process }) => type !== "invoke" && process !== "nemesis");
-  const byThread = Map.groupBy(completions, ({ process }) => Number(process) % countClients(options));
-  const operations = (options.script?.operations ?? []).toSorted((a, b) => a.at - b.at);
-  return new Map(operations.map((operation) => [operation, byThread.get(operation.thread)?.shift()]));
-}
-
-/** Returns the time of the last event that the failure's report cites. */
-export function findFailureTime({ outcome }: CompletedRun): Nanoseconds {
-  const end = outcome.events.at(-1)?.at ?? 0;
-  if (outcome.kind === "crashed") return end;
-  const { run, findings } = outcome.judged;
-  const times = (findings[0]?.story.steps ?? []).map(({ at, arrives }) => arrives ?? at);
-  return times.length === 0 ? (run.history.at(-1)?.time ?? end) : Math.max(...times);
-}
-
-/**
- * Returns the scripted start time of each operation cited by the first finding. We match a client's nth
- * invocation to its nth scripted operation. Matching by time would fail, because operations start slightly
- * late in real time.
- */
-export function findCitedTimes({ outcome, options }: CompletedRun): ReadonlySet<number> {
-  if (outcome.kind === "crashed") return new Set();
-  const { history } = outcome.judged.run;
-  const { operations } = extractScript(outcome.judged.run, options);
-  const findThread = ({ process }: Operation): number => Number(process) % countClients(options);
-  const times = new Set<number>();
-  for (const index of outcome.judged.findings[0]?.operations ?? []) {
-    const cited = history[index];
-    if (cited === undefined || cited.process === "nemesis") continue;
-    const thread = findThread(cited);
-    // List the thread's invocations up to and including `cited`. The last invocation belongs to the cited
-    // operation, even if `cited` is a completion.
-    const invocations = history.filter(
-      (op) => op.index <= index && op.type === "invoke" && findThread(op) === thread,
-    );
-    const scripted = operations.filter((operation) => operation.thread === thread)[invocations.length - 1];
-    if (scripted !== undefined) times.add(scripted.at);
-  }
-  return times;
-}
-
+/** Converts the faults that the nemesis started before `end` into scripted faults. */
 function extractNemesisFaults(
   run: Run,
   end: Nanoseconds,
@@ -157,9 +102,8 @@ function extractNemesisFaults(
     const healedAt = findHealingTime(group);
     const to = healedAt < end ? healedAt : Number.POSITIVE_INFINITY;
     if (to <= from) continue;
-    for (const line of mergeTargets(
-      sortByHealingOrder(run, group).flatMap((fault) => toUntimedLines(fault, nodes)),
-    )) {
+    const lines = sortByHealingOrder(run, group).flatMap((fault) => toUntimedLines(fault, nodes));
+    for (const line of mergeTargets(lines)) {
       // Start an event-triggered kill 1 ns early, so that it is armed when the event occurs.
       const lead = line.point === undefined ? 0 : Math.min(1, from);
       scripted.push({ ...line, from: from - lead, to: to - lead });
@@ -180,6 +124,7 @@ function sortByHealingOrder(run: Run, group: readonly Fault[]): readonly Fault[]
   return group.toSorted((a, b) => findPosition(a) - findPosition(b));
 }
 
+/** A line of a script, without its start and end times. */
 type UntimedLine = Omit<ScriptedFault, "from" | "to">;
 
 /** Merges lines that differ only in their targets. */

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Symptom } from "@gossip-glomers/diagnostics";
 import { summarizeRun } from "@gossip-glomers/report";
-import { failureCause, findCrashSignature } from "../run/cause.ts";
+import { findCrashSignature, findFailureCause } from "../run/cause.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { getRun } from "./extract-script.ts";
 import { formatRunSize, measureRun } from "./size.ts";
@@ -13,7 +13,7 @@ const FILE_NAME = "failure.json";
 
 export interface FailureRecord {
   readonly workload: string;
-  /** The kind of the finding, as returned by `failureCause`. */
+  /** The kind of the finding, as returned by `findFailureCause`. */
   readonly cause: string;
   /** All failures of one model or invariant have the same `cause`. The symptom tells them apart. */
   readonly symptom?: Symptom;
@@ -41,9 +41,9 @@ export interface FailureRecord {
 /** Summarises a run that is known to have failed. */
 export function describeFailure({ outcome, options, again }: CompletedRun): FailureRecord {
   const isCrash = outcome.kind === "crashed";
-  // We already know that the run failed. Pass `false` to get a cause even if injected faults could excuse the
+  // We already know that the run failed, so ask for a cause even if injected faults could explain the
   // failure.
-  const cause = failureCause(outcome, false) ?? "";
+  const cause = findFailureCause(outcome, { mayBeUnavailable: false }) ?? "";
   const symptom = isCrash ? undefined : outcome.judged.findings.find(({ kind }) => kind === cause)?.symptom;
   const signature = findCrashSignature(outcome);
   return {

@@ -16,7 +16,10 @@ import { getRun } from "./extract-script.ts";
 /** Most clusters recover within this time. If this one does not, the next edit keeps the original wait. */
 const SHORT_WAIT_NS = seconds(2);
 
-/** Without latency, consecutive operations start at the same instant. A script would run them concurrently. */
+/**
+ * Spaces the moved operations apart. Without latency, consecutive operations start at the same instant, and a
+ * script would run them concurrently.
+ */
 const SPACING_NS = milliseconds(1);
 
 /** Whether the final phase ran and passed its check. The failure may then occur without that phase. */

@@ -15,10 +15,13 @@ import type { Trials } from "./trials.ts";
 /** If a kill can come this much later and still cause the failure, its timing does not matter. */
 const POSTPONEMENT_NS = seconds(10);
 
-/** Matches message types that a script's line can certainly name. */
+/** Matches the message types that can be written in a script without quoting. */
 const PLAIN_TYPE = /^[A-Za-z_]\w*$/;
 
-/** Removes unfired faults, and starts each kill at an event as early as possible. Virtual time only. */
+/**
+ * Removes the faults that never fired, and arms each event-triggered kill as early as possible. Works only in
+ * virtual time.
+ */
 export async function harden(shrunk: CompletedRun, trials: Trials): Promise<CompletedRun> {
   const search = new Search(shrunk, trials);
   await search.repeatUntilMinimal(listUnfiredFaultRemovals);
@@ -32,8 +35,11 @@ export async function harden(shrunk: CompletedRun, trials: Trials): Promise<Comp
 }
 
 /**
- * A timed kill may have to hit a short window, such as the one between a reply and a write. An edit shortens
- * the window, and the kill then misses it. So this makes such a kill wait for the message that opens the window.
+ * Replaces timed kills with event-triggered ones where timing matters.
+ *
+ * A timed kill may have to hit a short window, such as the one between a reply and a disk write. If an edit
+ * to the program moves that window, the kill misses it. We therefore make the kill wait for the message that
+ * opens the window.
  */
 export async function aimTimedKills(shrunk: CompletedRun, trials: Trials): Promise<CompletedRun> {
   const search = new Search(shrunk, trials);

@@ -24,12 +24,12 @@ export async function narrowFaults(search: Search): Promise<void> {
   for (const [index, { verb }] of getScript(search.best.options).faults.entries()) {
     if (verb !== "delay" && verb !== "repeat") continue;
     const ends = listBoundaries(search.best, index).toReversed();
-    await applyBoldest(
+    await applyMostAggressive(
       search,
       ends.map((to) => changeFault(index, { to })),
     );
     const starts = listBoundaries(search.best, index);
-    await applyBoldest(
+    await applyMostAggressive(
       search,
       starts.map((from) => changeFault(index, { from })),
     );
@@ -41,12 +41,12 @@ export async function narrowFaults(search: Search): Promise<void> {
  *
  * @param edits - mildest first; each supersedes the earlier ones
  */
-async function applyBoldest(search: Search, edits: readonly Edit[]): Promise<void> {
+async function applyMostAggressive(search: Search, edits: readonly Edit[]): Promise<void> {
   const middle = Math.floor(edits.length / 2);
   const edit = edits[middle];
   if (edit === undefined) return;
   const stillFails = await search.applyFirst([edit]);
-  await applyBoldest(search, stillFails ? edits.slice(middle + 1) : edits.slice(0, middle));
+  await applyMostAggressive(search, stillFails ? edits.slice(middle + 1) : edits.slice(0, middle));
 }
 
 /** Returns the times halfway between the messages that a fault touched, in ascending order. */

@@ -8,7 +8,7 @@ import { readTools } from "@gossip-glomers/javascript/package-manifest";
 import { resolveSubjectPath } from "@gossip-glomers/programs/resolve-subject";
 import { listCrashes } from "@gossip-glomers/trace";
 import { ifAccessible } from "@gossip-glomers/trace/file-system";
-import { failureCause } from "../run/cause.ts";
+import { findFailureCause } from "../run/cause.ts";
 import type { StoredRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import type { Budget } from "./budget.ts";
@@ -17,7 +17,7 @@ import { aimTimedKills } from "./harden.ts";
 import { renderSnippet, type TestRunner } from "./simulate-snippet.ts";
 import { EVENTS_PER_NODE, Trials } from "./trials.ts";
 
-/** A text file, so that no test runner, linter or compiler picks it up from the store. */
+/** The snippet is a text file, so that no test runner, linter or compiler picks it up from the store. */
 const SNIPPET_FILE = "test.txt";
 
 /** The random seeds together get about this many events, which take a few seconds on a slow machine. */
@@ -26,7 +26,9 @@ const EVENT_BUDGET = 40_000;
 /** With fewer seeds, faults might make every run unavailable, and the test would fail for a correct node. */
 const MIN_SEEDS = 3;
 
-/** Each run also has a cost that its events do not reflect, such as its disk writes. */
+/**
+ * Caps the seeds even if the runs have few events, because each run has other costs, such as its disk writes.
+ */
 const MAX_SEEDS = 12;
 
 /**
@@ -45,14 +47,17 @@ export async function offerSnippet(
 ): Promise<readonly string[]> {
   const { subject, folder } = run;
   if (subject.kind !== "module" || subject.runtime.isServer !== true) return [];
-  // Only the test gets aimed kills. It needs just the same kind of failure, whereas the report must keep its cause.
-  const failsAlike = (outcome: RunOutcome): boolean => failureCause(outcome) === failureCause(run.outcome);
+  // Make the kills event-triggered only for this test, because that may change the diagnosis. The test needs
+  // just the same kind of failure, whereas the report must keep its diagnosis.
+  const failsAlike = (outcome: RunOutcome): boolean =>
+    findFailureCause(outcome) === findFailureCause(run.outcome);
   const trials = new Trials(failsAlike, run, budget, { signal });
   const { options, seed } = await aimTimedKills(run, trials);
   const snippet = {
     title,
     file: relative(directory, await resolveSubjectPath(options.subject, directory)),
-    // The failure may not need the final phase, but without it, a node that answers nothing could pass.
+    // Restore the final phase even if the failure does not need it. Without it, a node that answers nothing
+    // could pass.
     shrunk: { options: { ...options, finalPhase: found.options.finalPhase }, seeds: [seed] },
     random: hasOperations(found.options.script)
       ? null

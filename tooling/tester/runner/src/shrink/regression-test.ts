@@ -23,7 +23,7 @@ export function describeRegressionTest(file: string, isPreempted: boolean): stri
  * The number of runs needed to catch a bug with this failure rate. The rate is a rough estimate, so it is
  * clamped.
  */
-export function runsToCatch(failureRate: number): number {
+export function countRunsToCatch(failureRate: number): number {
   const clamped = Math.min(0.9, Math.max(0.2, failureRate));
   return Math.ceil(Math.log(MISS_PROBABILITY) / Math.log(1 - clamped));
 }
@@ -35,7 +35,7 @@ export function runsToCatch(failureRate: number): number {
  * @param command - the command that replays the run
  * @param directory - the command's working directory, relative to the test file
  */
-export function regressionTestSource(
+export function renderRegressionTest(
   command: string,
   title: string,
   directory: string,

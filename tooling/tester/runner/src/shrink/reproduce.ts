@@ -1,5 +1,6 @@
+/** Reproduces a stored failure, so that the shrinker has a live run to start from. */
 import type { Finding } from "@gossip-glomers/diagnostics";
-import { failureCause } from "../run/cause.ts";
+import { findFailureCause } from "../run/cause.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import type { Test } from "../run/test.ts";
 import { leadsWith } from "./same-failure.ts";
@@ -24,9 +25,10 @@ export async function reproduceFailure(
   let otherFailure: CompletedRun | null = null;
   for (let round = 0; round < rounds; round += 1) {
     const runs = await Promise.all(Array.from({ length: runsPerRound }, () => runTest(stored)));
-    for (const run of runs.filter(({ outcome }) => failureCause(outcome) !== null)) {
-      if (diagnosis === null || run.outcome.kind === "crashed" || leadsWith(run.outcome, diagnosis))
-        return run;
+    for (const run of runs.filter(({ outcome }) => findFailureCause(outcome) !== null)) {
+      const isMatch =
+        diagnosis === null || run.outcome.kind === "crashed" || leadsWith(run.outcome, diagnosis);
+      if (isMatch) return run;
       otherFailure ??= run;
     }
   }

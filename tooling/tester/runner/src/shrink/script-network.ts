@@ -17,6 +17,14 @@ import { NS_PER_MS, type Run } from "@gossip-glomers/trace";
 import { formatLink, recordArrivals } from "./arrivals.ts";
 import { getScript, withLatency, withReliableNetwork, withScript } from "./changes.ts";
 
+/** How to treat simultaneous messages. */
+interface TieRules {
+  /** See `recordArrivals`. */
+  readonly breaksTies?: boolean;
+  /** See `listLinkFaults`. */
+  readonly winner?: "first" | "last";
+}
+
 type Effect = Pick<ScriptedFault, "verb" | "delayMs">;
 
 /**
@@ -31,7 +39,7 @@ export function listScriptedNetworks(
   latencyMs: number,
 ): readonly TestOptions[] {
   const { pinnedNetwork: _, ...reliable } = withReliableNetwork(options);
-  const convert = (baseMs: number, breaksTies: boolean, winner: "first" | "last"): TestOptions => {
+  function convert(baseMs: number, { breaksTies = false, winner = "first" }: TieRules = {}): TestOptions {
     const { script, pins } = recordArrivals(run, options, { breaksTies });
     const added = [...Map.groupBy(pins, formatLink)]
       .flatMap(([link, onLink]) => listLinkFaults(link, onLink, baseMs, winner))
@@ -40,17 +48,19 @@ export function listScriptedNetworks(
     // original script.
     const { faults, operations } = baseMs === 0 ? script : getScript(options);
     return withScript(withLatency(reliable, baseMs), { operations, faults: [...faults, ...added] });
-  };
-  const withMeanLatency = convert(latencyMs, false, "first");
+  }
+  const withMeanLatency = convert(latencyMs);
   const { faults, operations } = getScript(withMeanLatency);
   const given = new Set(getScript(options).faults);
+  // The most readable variant drops the added delays, and keeps only losses, duplicates and the original
+  // faults.
   const withoutJitter = faults.filter((fault) => given.has(fault) || fault.verb !== "delay");
   return [
     withScript(withMeanLatency, { faults: withoutJitter, operations }),
     withMeanLatency,
-    convert(0, false, "first"),
-    convert(0, true, "first"),
-    convert(0, true, "last"),
+    convert(0),
+    convert(0, { breaksTies: true }),
+    convert(0, { breaksTies: true, winner: "last" }),
   ];
 }
 

@@ -1,8 +1,9 @@
 /**
  * Shrinks a failing run to a small one with the same cause.
  *
- * simplify.ts reduces a run to a local minimum. In virtual time, what is left of the budget goes to other
- * starting points (small-runs.ts). In real time, the last results are repeated, to see how often they fail.
+ * `simplify.ts` reduces a run to a local minimum. In virtual time, we spend the rest of the budget on other
+ * starting points (`small-runs.ts`), which may lead to a smaller minimum. In real time, we repeat the last
+ * few results instead, to see how often they fail.
  */
 
 import type { CompletedRun } from "../run/run-test.ts";
@@ -10,7 +11,7 @@ import type { TestCase } from "../run/test.ts";
 import { getScript, withoutFinalPhase } from "./changes.ts";
 import { mayFailWithoutFinalPhase } from "./final-operations.ts";
 import { listSimplifications, type SizeTest, simplify } from "./simplify.ts";
-import { compareSizes, countParts, isWithinSize, measure } from "./size.ts";
+import { compareSizes, countRemovable, isWithinSize, measure } from "./size.ts";
 import { findSmallFailures } from "./small-runs.ts";
 import type { Trials } from "./trials.ts";
 
@@ -24,7 +25,7 @@ const MAX_STARTING_RUNS = 8;
  * Skip other starting points once a run has at most this many nodes, operations and faults in total. One node
  * with two requests is an example.
  */
-const TRIVIAL_PART_COUNT = 3;
+const TRIVIAL_SIZE = 3;
 
 /**
  * In real time, the last few shrunk runs are each repeated this many times to measure their failure rates.
@@ -52,33 +53,48 @@ export async function shrink(
     const finalists = await listSimplifications(found, trials);
     return (await pickReliableRun(finalists, trials)) ?? { run: found, failures: null };
   }
-  const limit = measure(found);
-  // If the user scripted the operations, do not try random runs, which would discard that scenario.
-  if (getScript(found.options).operations.length > 0)
-    return { run: await simplify(found, trials, limit, isSmallEnough), failures: null };
-  let smallest = await trials.runWithShare(ORIGINAL_RUN_SHARE, () =>
-    simplify(found, trials, limit, isSmallEnough),
-  );
-  const unfinished = trials.hasRunOutOfBudget ? smallest : null;
-  if (isSmallEnough(smallest) || countParts(measure(smallest)) <= TRIVIAL_PART_COUNT)
-    return { run: smallest, failures: null };
+  return { run: await shrinkInVirtualTime(found, trials, isSmallEnough), failures: null };
+}
 
-  const starts: TestCase[] = smallest.options.finalPhase ? [found] : [];
-  // Try small runs without a final phase. Even a bug that showed up in the final reads may not need those
-  // reads.
-  if (!smallest.options.finalPhase || mayFailWithoutFinalPhase(found))
-    starts.push({ options: withoutFinalPhase(found.options), seed: found.seed });
-  for (const start of starts) {
-    let count = 0;
-    for await (const run of findSmallFailures(start, trials)) {
-      const small = await simplify(run, trials, limit, isSmallEnough);
-      if (isWithinSize(small, limit) && isSmallEnough(small)) return { run: small, failures: null };
-      if (isWithinSize(small, limit) && compareSizes(measure(small), measure(smallest)) < 0) smallest = small;
-      if (++count === MAX_STARTING_RUNS) break;
+async function shrinkInVirtualTime(
+  found: CompletedRun,
+  trials: Trials,
+  isSmallEnough: SizeTest,
+): Promise<CompletedRun> {
+  const limit = measure(found);
+  const simplifyRun = (run: CompletedRun) => simplify(run, trials, limit, isSmallEnough);
+  // If the user scripted the operations, do not try random runs, which would discard that scenario.
+  if (getScript(found.options).operations.length > 0) return simplifyRun(found);
+
+  const simplified = await trials.runWithShare(ORIGINAL_RUN_SHARE, () => simplifyRun(found));
+  const wasCutShort = trials.hasRunOutOfBudget;
+  if (isSmallEnough(simplified) || countRemovable(measure(simplified)) <= TRIVIAL_SIZE) return simplified;
+
+  let smallest = simplified;
+  for (const testCase of listCasesForSmallRuns(found, simplified)) {
+    let runCount = 0;
+    for await (const run of findSmallFailures(testCase, trials)) {
+      const candidate = await simplifyRun(run);
+      if (isWithinSize(candidate, limit)) {
+        if (isSmallEnough(candidate)) return candidate;
+        if (compareSizes(measure(candidate), measure(smallest)) < 0) smallest = candidate;
+      }
+      runCount += 1;
+      if (runCount === MAX_STARTING_RUNS) break;
     }
   }
-  if (smallest === unfinished) smallest = await simplify(smallest, trials, limit, isSmallEnough);
-  return { run: smallest, failures: null };
+  // If no other starting point did better, spend the remaining budget on the unfinished first result.
+  return wasCutShort && smallest === simplified ? simplifyRun(simplified) : smallest;
+}
+
+/** Lists the tests from which to derive small random runs: with a final phase, without one, or both. */
+function listCasesForSmallRuns(found: CompletedRun, simplified: CompletedRun): readonly TestCase[] {
+  const { finalPhase } = simplified.options;
+  const cases: TestCase[] = finalPhase ? [found] : [];
+  // Even a bug that showed up in the final reads may not need those reads.
+  if (!finalPhase || mayFailWithoutFinalPhase(found))
+    cases.push({ options: withoutFinalPhase(found.options), seed: found.seed });
+  return cases;
 }
 
 /**
@@ -94,7 +110,7 @@ async function pickReliableRun(runs: readonly CompletedRun[], trials: Trials): P
   let lowestCost = Number.POSITIVE_INFINITY;
   for (const [index, run] of runs.entries()) {
     const failures = repetitions[index]?.length ?? 0;
-    const cost = countParts(measure(run)) / failures ** 2;
+    const cost = countRemovable(measure(run)) / failures ** 2;
     if (failures === 0 || cost > lowestCost) continue;
     cheapest = { run, failures };
     lowestCost = cost;

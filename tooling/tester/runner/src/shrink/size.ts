@@ -44,8 +44,8 @@ export function measure({ outcome, options }: CompletedRun): RunSize {
   return measureRun(getRun(outcome), options);
 }
 
-/** Counts what the shrinker can remove. */
-export function countParts({ nodes, operations, faults }: RunSize): number {
+/** Counts the things that the shrinker can remove: nodes, operations and faults. */
+export function countRemovable({ nodes, operations, faults }: RunSize): number {
   return nodes + operations + faults;
 }
 
@@ -54,7 +54,7 @@ export function countParts({ nodes, operations, faults }: RunSize): number {
  * varies with timing.
  */
 export function compareSizes(a: RunSize, b: RunSize): number {
-  return countParts(a) - countParts(b) || a.messages - b.messages;
+  return countRemovable(a) - countRemovable(b) || a.messages - b.messages;
 }
 
 /**

@@ -52,10 +52,12 @@ export async function* findSmallFailures(large: TestCase, trials: Trials): Async
 }
 
 function drawSmallRun(options: TestOptions, operations: number, random: Random): TestOptions {
+  // Use at most five nodes, and at most three if there are very few operations.
   const maxNodes = Math.min(options.nodes.length, operations > 8 ? 5 : 3);
   const nodes = options.nodes.slice(0, 1 + random.integer(maxNodes));
   // Vary the duration, because some bugs need overlapping operations and others need sequential ones.
   const timeLimitSeconds = random.choice([0.1, 1, 5]);
+  // lin-kv needs at least two clients per node.
   const clients = options.workload === "lin-kv" ? 2 : random.choice([1, 2]);
   return {
     ...options,

@@ -42,6 +42,10 @@ const BUDGET_CHECK_INTERVAL_MS = 100;
 /** Whether the outcome of a candidate shows the failure that is being shrunk. */
 type FailureTest = (candidate: RunOutcome) => boolean;
 
+/**
+ * A *trial* is one run of a candidate. In virtual time, the budget usually counts events; in real time, it
+ * counts milliseconds.
+ */
 export class Trials {
   readonly #original: Test;
   readonly #controls: RunControls;

@@ -4,15 +4,16 @@ import type { ScriptedOperation } from "@gossip-glomers/simulator";
 import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/trace";
 import type { CompletedRun } from "../run/run-test.ts";
 import { getScript } from "./changes.ts";
-import { findCitedTimes, findCompletions, getRun } from "./extract-script.ts";
+import { findCitedTimes, findCompletions } from "./cited-operations.ts";
+import { getRun } from "./extract-script.ts";
 
-interface Partition {
+interface OperationGroups {
   /** The operations that the finding cites, and the updates that set up their keys. */
   readonly cited: readonly ScriptedOperation[];
   readonly others: readonly ScriptedOperation[];
 }
 
-export function partitionOperations(run: CompletedRun): Partition {
+export function groupByCitation(run: CompletedRun): OperationGroups {
   const { operations } = getScript(run.options);
   const citedTimes = findCitedTimes(run);
   const cited = operations.filter(({ at }) => citedTimes.has(at));

@@ -4,13 +4,13 @@ import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { runOfEvents } from "@gossip-glomers/trace";
 import { disk } from "@gossip-glomers/trace/store";
 import { expect, test } from "vitest";
-import { debugCommandFor } from "./blame.ts";
+import { buildDebugCommand } from "./debug-command.ts";
 
 const checked = checkRun(join(MAELSTROM_RUNS, "echo/015"), NO_OVERRIDES, disk);
 const judged = { ...toJudgedRun(checked), maelstromArguments: ["--bin", process.execPath] };
 
 test("suggests debugging a Maelstrom run whose program and messages exist", () => {
-  expect(debugCommandFor("run", judged)).toMatch(/ debug run$/);
+  expect(buildDebugCommand("run", judged)).toMatch(/ debug run$/);
 });
 
 test.each([
@@ -18,5 +18,5 @@ test.each([
   { lack: "names a program that is gone", change: { maelstromArguments: ["--bin", "no/such/program"] } },
   { lack: "has no messages", change: { run: runOfEvents([]) } },
 ])("does not suggest debugging a Maelstrom run that $lack", ({ change }) => {
-  expect(debugCommandFor("run", { ...judged, ...change })).toBeNull();
+  expect(buildDebugCommand("run", { ...judged, ...change })).toBeNull();
 });

@@ -1,10 +1,5 @@
 /** Decides which node a finding blames, from the reasons and steps of its explanation. */
 import type { Finding, Phrase } from "@gossip-glomers/diagnostics";
-import { type JudgedRun, shellQuote } from "@gossip-glomers/engine/data";
-import { parseStoredFlag } from "@gossip-glomers/engine/stored";
-import { isFile } from "@gossip-glomers/trace/store";
-import { getCliName } from "../cli-name.ts";
-import { splitAtTerminator } from "../split-arguments.ts";
 
 /**
  * Returns the node that the first finding blames, or null.
@@ -28,28 +23,6 @@ export function findBlamedNode([finding]: readonly Finding[], nodes: readonly st
 function findSubject({ params }: Phrase): string | undefined {
   const hasNode = typeof params === "object" && params !== null && "node" in params;
   return hasNode && typeof params.node === "string" ? params.node : undefined;
-}
-
-/**
- * Returns the `glomers debug` command that reports suggest for a failing run. Returns null if no node is
- * blamed, or if the node cannot be replayed.
- */
-export function debugCommandFor(folder: string, judged: JudgedRun): string | null {
-  const { header, findings, workloadFile = null } = judged;
-  const isFailure = findings[0]?.severity === "error";
-  if (!isFailure || findBlamedNode(findings, header.nodes) === null || !canReplayNode(judged)) return null;
-  const args = workloadFile === null ? [folder] : ["-w", workloadFile, folder];
-  return `${getCliName()} debug ${args.map(shellQuote).join(" ")}`;
-}
-
-/** A replay needs the node's messages, and its program as a process, which virtual time does not have. */
-function canReplayNode({ header, run, again, maelstromArguments }: JudgedRun): boolean {
-  if (header.clock === "virtual" || !run.events.some(({ kind }) => kind === "send")) return false;
-  if (again !== null) return true;
-  // Maelstrom's runs often come from another machine, or lack the log that names the program.
-  const [testArguments] = splitAtTerminator(maelstromArguments ?? []);
-  const program = parseStoredFlag(testArguments, ["--bin"], (text) => text);
-  return program !== null && isFile(program);
 }
 
 /**

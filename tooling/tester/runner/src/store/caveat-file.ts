@@ -1,4 +1,7 @@
-/** Stores the caveat of a run in its folder, because any later command may write the run's page again. */
+/**
+ * Stores a run's caveat (see `describeRealModulesCaveat`) in its folder, so that a later command can render
+ * the run's page with it.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { SavedFile } from "@gossip-glomers/trace";

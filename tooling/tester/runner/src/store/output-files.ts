@@ -1,3 +1,7 @@
+/**
+ * Writes the files and folders that the user names on the command line, and turns a failure into a clear
+ * error.
+ */
 import { accessSync, constants, existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
@@ -34,7 +38,7 @@ export function writeOutputFile(file: OutputFile, content: string): void {
   try {
     writeAtomically(file.path, content);
   } catch (cause) {
-    throw notWritableError(`${file.flag} ${file.path}`, "file", cause);
+    throw createNotWritableError(`${file.flag} ${file.path}`, "file", cause);
   }
 }
 
@@ -44,11 +48,11 @@ export function ensureWritableFolder(folder: string, option: string, kind: "file
     makeFolder(folder);
     accessSync(folder, constants.W_OK);
   } catch (cause) {
-    throw notWritableError(option, kind, cause);
+    throw createNotWritableError(option, kind, cause);
   }
 }
 
-function notWritableError(option: string, kind: "file" | "folder", cause: unknown): OptionError {
+function createNotWritableError(option: string, kind: "file" | "folder", cause: unknown): OptionError {
   const reason = cause instanceof Error ? cause.message : String(cause);
   return new OptionError(`${option} is not writable: ${reason}; choose another ${kind}`);
 }

@@ -16,12 +16,12 @@ const IGNORED_FILES = ["/passed.json", "[0-9]*T[0-9]*.[0-9]*/", ...LINK_NAMES, "
  * Creates the store's folder, and makes Git ignore the runs in it.
  *
  * @param displayName - the value of `--store`, for the error message
- * @throws {OptionError} if the folder is not writable, or has a file of the user's where we put a link
+ * @throws {OptionError} if the folder is not writable, or if a user's file has the name of one of our links
  */
 export function prepareStore(path: string, displayName: string): void {
   ensureWritableFolder(path, `--store ${displayName}`, "folder");
-  const foreign = LINK_NAMES.find((name) => !isRunLinkOrMissing(join(path, name)));
-  if (foreign !== undefined) throw createFileConflictError(join(displayName, foreign));
+  const conflicting = LINK_NAMES.find((name) => !isRunLinkOrMissing(join(path, name)));
+  if (conflicting !== undefined) throw createFileConflictError(join(displayName, conflicting));
   ignoreRuns(join(path, ".gitignore"));
 }
 

@@ -17,10 +17,10 @@ import { renderPage } from "@gossip-glomers/report/html";
 import { writeAtomically } from "@gossip-glomers/trace/file-system";
 import { disk, readGzippedTrace, traceFile } from "@gossip-glomers/trace/store";
 import { startWithThisCopy } from "../cli-name.ts";
-import { debugCommandFor } from "./blame.ts";
 import { toBrowserUrl } from "./browser-url.ts";
 import { readCaveatFile } from "./caveat-file.ts";
 import { readRecordedCode } from "./code-file.ts";
+import { buildDebugCommand } from "./debug-command.ts";
 import { getPagePath } from "./page-file.ts";
 
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
@@ -37,7 +37,7 @@ export function renderRunPage(runPath: string, judged: JudgedRun): string {
     partId: readPartId(runPath, disk),
   };
   const data = buildPageData(withPart, {
-    debugCommand: debugCommandFor(runPath, judged),
+    debugCommand: buildDebugCommand(runPath, judged),
     code: readRecordedCode(runPath),
     shrunk: shrunk && withCurrentCommand(shrunkFolder, shrunk),
     shrunkCode: readRecordedCode(shrunkFolder),

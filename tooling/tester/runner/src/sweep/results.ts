@@ -1,34 +1,40 @@
 /** Classifies the runs of a sweep, and decides which of them are reported. */
 
 import { readReportedMetrics } from "@gossip-glomers/challenges";
-import { getStatus, hasUnfiredFault, type RunOutcome, type Workload } from "@gossip-glomers/engine";
-import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
+import {
+  getStatus,
+  hasUnfiredFault,
+  type RunOutcome,
+  type RunResult,
+  type Workload,
+} from "@gossip-glomers/engine";
+import { measureAvailability } from "../run/availability.ts";
+import { findFailureCause, findSweepFailureCause, listNotableWarnings, nameFailure } from "../run/cause.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { measureService } from "../run/service.ts";
 import type { PassedRun } from "../run/worker-jobs.ts";
 import { measureLongestPause } from "./short-endings.ts";
 import { type SweepWarning, Tally } from "./tally.ts";
 
-/** The sweep's treatment of a run. Every run that is printed is also stored. */
+/** What the sweep does with a run. Every run that is printed is also stored. */
 export type Disposition = "discard" | "store" | "print";
 
 /** Summarises a valid run that has no failure cause. Returns null for any other run. */
 export function summarizePassedRun(outcome: RunOutcome, workload: Workload): PassedRun | null {
-  const hasPassed = getStatus(outcome) === "valid" && failureCause(outcome) === null;
+  const hasPassed = getStatus(outcome) === "valid" && findFailureCause(outcome) === null;
   if (outcome.kind === "crashed" || !hasPassed) return null;
   const { results, duration, run } = outcome.judged;
   return {
     metrics: readReportedMetrics(results),
     duration,
     longestPause: measureLongestPause(run.history),
-    warnings: notableWarnings(outcome),
-    service: measureService(outcome, workload),
+    warnings: listNotableWarnings(outcome),
+    availability: measureAvailability(outcome, workload),
   };
 }
 
 /** Whether the run is not valid only because too few operations succeeded, which may leave nothing to check. */
 export function isMerelyUnavailable(outcome: RunOutcome): boolean {
-  if (outcome.kind === "crashed" || sweepFailureCause(outcome) !== null) return false;
+  if (outcome.kind === "crashed" || findSweepFailureCause(outcome) !== null) return false;
   const { valid, interrupted, listAnomalies } = outcome.judged;
   if (valid !== "unknown") return !valid;
   if (interrupted !== null || hasUnfiredFault(outcome)) return false;
@@ -42,10 +48,13 @@ export class SweepResults {
   /** The warnings of valid runs, by kind. */
   readonly warnings = new Map<string, SweepWarning>();
   readonly #maxFailures: number;
-  /** The seeds of the unavailable runs that are invalid. The others are unknown. */
-  readonly #invalidSeeds: number[] = [];
-  /** The first that is invalid, or else the first. */
-  #firstUnavailable: CompletedRun | null = null;
+  /**
+   * The seeds of the unavailable runs whose verdict is invalid. The other unavailable runs have the verdict
+   * unknown.
+   */
+  readonly #invalidUnavailableSeeds: number[] = [];
+  /** The example that we report if all runs are unavailable: the first invalid one, or else the first. */
+  #unavailableExample: CompletedRun | null = null;
 
   constructor(maxFailures: number) {
     this.#maxFailures = maxFailures;
@@ -60,14 +69,9 @@ export class SweepResults {
   /** Counts a run. Returns what to do with it. */
   add(run: CompletedRun): Disposition {
     const { outcome } = run;
-    const cause = sweepFailureCause(outcome);
+    const cause = findSweepFailureCause(outcome);
     if (outcome.kind === "judged" && isMerelyUnavailable(outcome)) {
-      this.#firstUnavailable ??= run;
-      if (outcome.judged.valid === false) {
-        if (this.#invalidSeeds.length === 0) this.#firstUnavailable = run;
-        this.#invalidSeeds.push(run.seed);
-      }
-      this.tally.add("unavailable", new Map(), outcome.judged.duration);
+      this.#addUnavailable(run, outcome.judged);
       return "discard";
     }
 
@@ -79,7 +83,7 @@ export class SweepResults {
     // Print only the first inconclusive run, as an example.
     const isFirstUnknown = isUnknown && this.tally.count("unknown") === 1;
     if (cause === null) {
-      if (!isUnknown) this.#addWarnings(notableWarnings(outcome), run.again);
+      if (!isUnknown) this.#addWarnings(listNotableWarnings(outcome), run.again);
       return isFirstUnknown ? "print" : "discard";
     }
     const name = nameFailure(cause, outcome);
@@ -101,12 +105,19 @@ export class SweepResults {
   async settleUnavailableRuns(
     explain: (run: CompletedRun) => Promise<{ readonly run: CompletedRun }>,
   ): Promise<{ readonly first: CompletedRun; readonly otherSeeds: readonly number[] } | null> {
-    const areExempt = this.tally.count("valid") > 0 || this.tally.failures > 0;
-    if (areExempt || this.#firstUnavailable === null) return null;
-    const { run: first } = await explain(this.#firstUnavailable);
-    this.tally.countUnavailableAs(getStatus(first.outcome), this.#invalidSeeds.length);
+    const hasOtherVerdict = this.tally.count("valid") > 0 || this.tally.failures > 0;
+    if (hasOtherVerdict || this.#unavailableExample === null) return null;
+    const { run: first } = await explain(this.#unavailableExample);
+    this.tally.countUnavailableAs(getStatus(first.outcome), this.#invalidUnavailableSeeds.length);
     this.tally.countUnavailableAs("unknown");
-    return { first, otherSeeds: this.#invalidSeeds.slice(1) };
+    return { first, otherSeeds: this.#invalidUnavailableSeeds.slice(1) };
+  }
+
+  #addUnavailable(run: CompletedRun, { valid, duration }: RunResult): void {
+    const isFirstInvalid = valid === false && this.#invalidUnavailableSeeds.length === 0;
+    if (this.#unavailableExample === null || isFirstInvalid) this.#unavailableExample = run;
+    if (valid === false) this.#invalidUnavailableSeeds.push(run.seed);
+    this.tally.add("unavailable", new Map(), duration);
   }
 
   #addWarnings(headlines: ReadonlyMap<string, string>, again: string): void {

@@ -1,4 +1,8 @@
-/** Runs the seeds of a sweep, with as many at a time as suits the kind of subject. */
+/**
+ * Runs the seeds of a sweep concurrently. In real time, each run is a cluster of processes. In virtual time,
+ * a worker thread *screens* each run: it judges the run itself, and sends this thread only a summary if the
+ * run passes.
+ */
 import { availableParallelism } from "node:os";
 import { buildTestCommand, getStatus, type TestOptions } from "@gossip-glomers/engine";
 import type { ResolvedModule } from "@gossip-glomers/host/runtime";
@@ -6,11 +10,11 @@ import type { ResolvedSubject } from "@gossip-glomers/programs/resolved-subject"
 import { SpooledLogs } from "@gossip-glomers/trace/store";
 import { getCliName } from "../cli-name.ts";
 import { explainFailure } from "../explain/explain-failure.ts";
-import { sweepFailureCause } from "../run/cause.ts";
+import { findSweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import { screenInWorker } from "../run/run-on-worker.ts";
 import { type CompletedRun, hasCostlyLines, loadFallbackIfNeeded, runForVerdict } from "../run/run-test.ts";
-import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
+import { type Test, type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
 import type { PassedRun } from "../run/worker-jobs.ts";
 import { delayOptimization } from "./delay-optimization.ts";
 import { isMerelyUnavailable } from "./results.ts";
@@ -46,7 +50,12 @@ export interface SeedsConfig {
   shouldStop(): boolean;
 }
 
+/** A whole run, or only the summary of a run that passed its screening. */
 type RunResult = CompletedRun | (PassedRun & TestCase & { readonly again: string });
+
+export function isFullRun(result: RunResult): result is CompletedRun {
+  return "outcome" in result;
+}
 
 export interface SeedResult {
   readonly result: RunResult;
@@ -70,79 +79,102 @@ interface ScreenedSeed extends SeedResult {
  */
 export async function runSeeds(
   seeds: readonly number[],
+  config: SeedsConfig,
+  onResult: (result: SeedResult) => void,
+): Promise<readonly CompletedRun[]> {
+  const { subject } = config.code;
+  if (subject.kind === "module") return runInVirtualTime(subject, seeds, config, onResult);
+  await runInRealTime(seeds, config, onResult);
+  return [];
+}
+
+function runInRealTime(
+  seeds: readonly number[],
+  { code, signal, jobs, drawCase, shouldStop }: SeedsConfig,
+  onResult: (result: SeedResult) => void,
+): Promise<void> {
+  const concurrency = jobs ?? PROCESS_RUNS_PER_PROCESSOR * availableParallelism();
+  const run = (testCase: TestCase) => runForVerdict({ ...code, ...testCase }, { signal });
+  return forEachConcurrently(seeds, concurrency, shouldStop, async (seed) => {
+    onResult(await runSeed(drawCase(seed), signal, run));
+  });
+}
+
+async function runInVirtualTime(
+  subject: ResolvedModule,
+  seeds: readonly number[],
   { code, signal, jobs, allowsShortEndings, drawCase, shouldStop }: SeedsConfig,
   onResult: (result: SeedResult) => void,
 ): Promise<readonly CompletedRun[]> {
-  const { subject } = code;
-  if (subject.kind === "bin") {
-    const concurrency = jobs ?? PROCESS_RUNS_PER_PROCESSOR * availableParallelism();
-    await forEachConcurrently(seeds, concurrency, shouldStop, async (seed) => {
-      onResult(
-        await runSeed(drawCase(seed), signal, (testCase) =>
-          runForVerdict({ ...code, ...testCase }, { signal }),
-        ),
-      );
-    });
-    return [];
-  }
   if (subject.pool.program.language === "javascript") delayOptimization();
-
-  /** By seed. A failure stays here during its rerun, and until the earlier seeds have ended. */
-  const unreported = new Map<number, CompletedRun>();
-
-  async function screenAs(
-    program: ResolvedModule,
-    { options, seed }: TestCase,
-    cancellation: AbortSignal,
-  ): Promise<RunResult> {
-    const omitsSourceLines = hasCostlyLines(program);
-    const again = buildTestCommand(options, seed, getCliName());
-    const test = withSubjectDefaults({ ...code, subject: program, options, seed });
-    const controls = { again, omitsSourceLines, signal: AbortSignal.any([signal, cancellation]) };
-    const longLogs = new SpooledLogs();
-    const writeLogFile = longLogs.append.bind(longLogs);
-    const result = await screenInWorker(program, { ...test, ...controls, writeLogFile });
-    if (!("outcome" in result)) {
-      longLogs.discard();
-      return { options, seed, ...result, again };
-    }
-    const fallback = await loadFallbackIfNeeded(program, result.outcome);
-    if (fallback !== null) {
-      longLogs.discard();
-      return screenAs(fallback, { options, seed }, cancellation);
-    }
-    const run = { ...test, ...result, again, longLogs, omitsSourceLines };
-    // Collecting source lines requires a rerun, so collect them only if the run may be reported.
-    const isNotable = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
-    const mayBeReported = isNotable && options.hasShortEnding !== true;
-    if (!mayBeReported) return run;
-    function onVerdict(judged: CompletedRun): void {
-      if (!controls.signal.aborted && asFailure(judged) !== null) unreported.set(seed, judged);
-    }
-    const explanation = await explainFailure(run, { signal: controls.signal, onVerdict });
-    return explanation.run;
-  }
   const endings = new ShortEndings(code.workload);
+  /** The failures that `onResult` has not received yet, by seed. A failure waits for its rerun and for earlier seeds. */
+  const unreported = new Map<number, CompletedRun>();
+  const onFailure = (run: CompletedRun): void => void unreported.set(run.seed, run);
+
   function planSeed(seed: number): PlannedSeed {
     const seedCase = drawCase(seed);
     return { ...seedCase, triesShortEnding: allowsShortEndings && endings.shouldTry(seedCase) };
   }
-  const screen = (planned: PlannedSeed, cancellation: AbortSignal) =>
-    screenSeed(planned, signal, (testCase) => screenAs(subject, testCase, cancellation));
+  function screen(planned: PlannedSeed, cancellation: AbortSignal): Promise<ScreenedSeed> {
+    return screenSeed(planned, signal, ({ options, seed }) =>
+      screenRun({ ...code, subject, options, seed }, AbortSignal.any([signal, cancellation]), onFailure),
+    );
+  }
   function record(screened: ScreenedSeed): void {
-    endings.add(screened.ending, !("outcome" in screened.result));
+    const hasPassed = !isFullRun(screened.result);
+    endings.add(screened.ending, hasPassed);
     unreported.delete(screened.result.seed);
     onResult(screened);
   }
+
   // Choose the options for a whole batch up front, so that they do not depend on which runs finish first.
   let start = 0;
   while (start < seeds.length && !shouldStop()) {
-    const end = start + Math.min(Math.max(start, FIRST_BATCH_SIZE), MAX_BATCH_SIZE);
-    const cases = seeds.slice(start, end).map(planSeed);
-    await mapConcurrentlyInOrder(cases, jobs ?? availableParallelism(), shouldStop, screen, record);
-    start = end;
+    const batchSize = Math.min(Math.max(start, FIRST_BATCH_SIZE), MAX_BATCH_SIZE);
+    const batch = seeds.slice(start, start + batchSize).map(planSeed);
+    await mapConcurrentlyInOrder(batch, jobs ?? availableParallelism(), shouldStop, screen, record);
+    start += batchSize;
   }
   return signal.aborted ? [...unreported.values()].sort((a, b) => a.seed - b.seed) : [];
+}
+
+/**
+ * Screens one run on a worker. If the run may be reported, reruns it to collect its source lines.
+ *
+ * @param onFailure - receives a failed run as soon as its verdict is final, before its source lines are collected
+ */
+async function screenRun(
+  given: Test & { readonly subject: ResolvedModule },
+  signal: AbortSignal,
+  onFailure: (run: CompletedRun) => void,
+): Promise<RunResult> {
+  const { subject, options, seed } = given;
+  const omitsSourceLines = hasCostlyLines(subject);
+  const again = buildTestCommand(options, seed, getCliName());
+  const test = withSubjectDefaults(given);
+  const longLogs = new SpooledLogs();
+  const writeLogFile = longLogs.append.bind(longLogs);
+  const result = await screenInWorker(subject, { ...test, again, omitsSourceLines, signal, writeLogFile });
+  if (!("outcome" in result)) {
+    longLogs.discard();
+    return { options, seed, ...result, again };
+  }
+  const fallback = await loadFallbackIfNeeded(subject, result.outcome);
+  if (fallback !== null) {
+    longLogs.discard();
+    return screenRun({ ...given, subject: fallback }, signal, onFailure);
+  }
+
+  const run = { ...test, ...result, again, longLogs, omitsSourceLines };
+  const isNotable = findSweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
+  // A run with a short ending is never reported, because `screenSeed` repeats it in full.
+  if (!isNotable || options.hasShortEnding === true) return run;
+  function onVerdict(judged: CompletedRun): void {
+    if (!signal.aborted && asFailure(judged) !== null) onFailure(judged);
+  }
+  const explanation = await explainFailure(run, { signal, onVerdict });
+  return explanation.run;
 }
 
 /** Like `runSeed`, but tries each run with a short ending first, if the plan says so. */
@@ -155,9 +187,10 @@ async function screenSeed(
   let ending: Ending = "short";
   const result = await runSeed(planned, signal, async ({ options, seed }) => {
     const short = await run({ options: { ...options, hasShortEnding: true }, seed });
-    if ("outcome" in short) short.longLogs?.discard();
-    const hasNothingToReport =
-      "outcome" in short ? isMerelyUnavailable(short.outcome) : short.warnings.size === 0;
+    if (isFullRun(short)) short.longLogs?.discard();
+    const hasNothingToReport = isFullRun(short)
+      ? isMerelyUnavailable(short.outcome)
+      : short.warnings.size === 0;
     if (hasNothingToReport) return short;
     ending = "repeated";
     return run({ options, seed });
@@ -165,6 +198,7 @@ async function screenSeed(
   return { ...result, ending };
 }
 
+/** Makes a seed's first run, and then its second run if it has one. */
 async function runSeed(
   { options, secondOptions, seed }: SeedCase,
   signal: AbortSignal,
@@ -177,5 +211,5 @@ async function runSeed(
 }
 
 function asFailure(result: RunResult): CompletedRun | null {
-  return "outcome" in result && sweepFailureCause(result.outcome) !== null ? result : null;
+  return isFullRun(result) && findSweepFailureCause(result.outcome) !== null ? result : null;
 }

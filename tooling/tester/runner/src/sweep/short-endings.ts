@@ -1,10 +1,11 @@
 /**
- * Decides which runs of a sweep are first tried with a short ending (see `TestOptions.hasShortEnding`).
+ * Decides which runs of a sweep are first tried with a *short ending*, which cuts the recovery period (see
+ * `TestOptions.hasShortEnding`).
  *
  * The recovery lasts as long as the main phase, so a cluster with heartbeats sends half of its messages after
- * the faults have ended. Most clusters need only a moment to recover, but a correct one may need all the time.
- * A run with a short ending therefore counts only if it has no failure or warning. Any other run is repeated in
- * full, and the sweep reports the repeat.
+ * the faults have ended. Most clusters need only a moment to recover, but a correct one may need all the
+ * time. A run with a short ending therefore counts only if it has no failure or warning. Any other run is
+ * repeated in full, and the sweep reports the repeat.
  */
 import type { TestOptions, Workload } from "@gossip-glomers/engine";
 import { Random, seconds } from "@gossip-glomers/simulator";

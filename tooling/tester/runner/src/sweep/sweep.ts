@@ -3,18 +3,19 @@
 import type { TestOptions } from "@gossip-glomers/engine";
 import type { ResolvedSubject } from "@gossip-glomers/programs/resolved-subject";
 import { explainFailure } from "../explain/explain-failure.ts";
-import { failureCause } from "../run/cause.ts";
+import { isDead, measureAvailability } from "../run/availability.ts";
+import { findFailureCause } from "../run/cause.ts";
 import { type StoreConfig, type StoredRun, storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { isDead, measureService } from "../run/service.ts";
 import { isPreemptible, type TestCode } from "../run/test.ts";
 import { getRun } from "../shrink/extract-script.ts";
 import { describeFailure, writeFailureRecord } from "../shrink/failure-record.ts";
 import { NetworkSurvival, type SettingRecord } from "./network-survival.ts";
 import { SweepResults } from "./results.ts";
-import { runSeeds, type SeedCase } from "./run-seeds.ts";
+import { isFullRun, runSeeds, type SeedCase, type SeedResult } from "./run-seeds.ts";
 import { hasEndedEarly, measureLongestPause } from "./short-endings.ts";
-import { Swarm, type SweepRange } from "./swarm.ts";
+import { Swarm } from "./swarm.ts";
+import type { SweepRange } from "./sweep-range.ts";
 import type { Tally } from "./tally.ts";
 
 /** One of several equal parts of the seeds. `part` counts from 1. */
@@ -59,7 +60,8 @@ interface CompletedSweep {
 }
 
 /**
- * Valid runs are not stored, because writing a run takes longer than simulating it.
+ * Runs the seeds until they are used up, or until `maxFailures` have failed. Does not store valid runs,
+ * because writing a run takes longer than simulating it.
  *
  * @throws {OptionError} if a forwarded option is invalid
  */
@@ -70,81 +72,108 @@ export async function runSweep(
   signal: AbortSignal,
   listener: SweepListener,
 ): Promise<CompletedSweep> {
-  const { workload } = code;
   const seeds = listSeeds(options);
   const results = new SweepResults(options.maxFailures);
   const { tally } = results;
   const shouldStop = (): boolean => signal.aborted || tally.failures >= options.maxFailures;
 
-  const record = (run: CompletedRun): void => {
+  const swarm = createSwarm(options, code);
+  listener.onStart(swarm.draw(0));
+  const survival = new NetworkSurvival();
+  let shortEndingCount = 0;
+
+  function record(run: CompletedRun): void {
     const disposition = results.add(run);
     if (disposition === "discard") return;
     const folder = storeRun(run, storage);
-    // An inconclusive run is stored too, but is not a failure.
-    if (failureCause(run.outcome) !== null)
+    // An inconclusive run is stored too, but gets no failure record.
+    if (findFailureCause(run.outcome) !== null)
       writeFailureRecord(folder, { ...describeFailure(run), seed: run.seed });
     if (disposition === "print") listener.onReport({ ...run, folder });
-  };
-  const range: SweepRange = {
-    ...options,
-    isPreemptible: isPreemptible(code.subject),
-    isTargeted: true,
-    testArguments: [
-      ...(options.invariantsFile === null ? [] : ["--invariants", options.invariantsFile]),
-      ...options.testArguments,
-    ],
-  };
-  const swarm = new Swarm(range, workload);
-  swarm.assertOptionsTakeEffect();
-  listener.onStart(swarm.draw(0));
-  const survival = new NetworkSurvival();
-  const drawCase = (seed: number): SeedCase => ({
-    // `survival` avoids network settings that stalled the cluster in earlier runs. Bypass it for brief
-    // faults, because a cluster may survive brief faults even if long faults stall it.
-    options: swarm.hasBriefFaults(seed)
-      ? swarm.draw(seed)
-      : survival.choose(seed, (attempt) => swarm.draw(seed, attempt)),
-    secondOptions: swarm.hasOwnKeysRun(seed)
-      ? survival.choose(seed, (attempt) => swarm.drawOwnKeys(seed, attempt))
-      : null,
-    seed,
-  });
+  }
 
-  const { jobs, allowsShortEndings } = options;
-  const config = { code, signal, jobs, allowsShortEndings, drawCase, shouldStop };
-  let shortEndingCount = 0;
-  const unreported = await runSeeds(seeds, config, ({ result, secondFailure }) => {
+  function onResult({ result, secondFailure }: SeedResult): void {
     if (signal.aborted) return;
-    const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;
-    if (service !== null) {
+    const availability = isFullRun(result)
+      ? measureAvailability(result.outcome, code.workload)
+      : result.availability;
+    if (availability !== null) {
       // Exclude two kinds of run from the survival statistics. With `movingCut`, few operations succeed on
       // any network. With `briefFaults`, we learn nothing about surviving long faults.
       const { movingCut, briefFaults } = result.options;
-      if (!movingCut && !briefFaults) survival.add(result.options, isDead(service));
-      tally.addService(service);
+      if (!movingCut && !briefFaults) survival.add(result.options, isDead(availability));
+      tally.addAvailability(availability);
     }
-    const longestPause =
-      "outcome" in result ? measureLongestPause(getRun(result.outcome).history) : result.longestPause;
-    if (secondFailure === null && hasEndedEarly(result.options, longestPause)) shortEndingCount += 1;
+    if (secondFailure === null && wasRecoveryCut(result)) shortEndingCount += 1;
+
     if (secondFailure !== null) record(secondFailure);
-    else if ("outcome" in result) record(result);
+    else if (isFullRun(result)) record(result);
     else results.addPassed(result, result.again);
     if (!shouldStop()) listener.onProgress(tally, seeds.length);
-  });
-
-  for (const run of unreported) if (tally.failures < options.maxFailures) record(run);
-
-  listener.onSeedsEnded();
-  const unavailable = await results.settleUnavailableRuns((run) => explainFailure(run, { signal }));
-  if (unavailable !== null) {
-    const { first, otherSeeds } = unavailable;
-    const folder = storeRun(first, storage);
-    if (failureCause(first.outcome, false) !== null)
-      writeFailureRecord(folder, { ...describeFailure(first), seed: first.seed, unstoredSeeds: otherSeeds });
-    listener.onReport({ ...first, folder });
   }
+
+  const { jobs, allowsShortEndings } = options;
+  const drawCase = (seed: number): SeedCase => drawSeedCase(seed, swarm, survival);
+  const unreported = await runSeeds(
+    seeds,
+    { code, signal, jobs, allowsShortEndings, drawCase, shouldStop },
+    onResult,
+  );
+  for (const run of unreported) {
+    if (tally.failures < options.maxFailures) record(run);
+  }
+  listener.onSeedsEnded();
+
+  const unavailable = await results.settleUnavailableRuns((run) => explainFailure(run, { signal }));
+  if (unavailable !== null)
+    listener.onReport(storeUnavailableRun(unavailable.first, unavailable.otherSeeds, storage));
   const deadlySettings = survival.listDeadlySettings();
   return { results, deadlySettings, shortEndingCount, seedsLeft: seeds.length - tally.runs };
+}
+
+/** @throws {OptionError} if a forwarded option is invalid, or can affect no run */
+function createSwarm(options: SweepOptions, { subject, workload }: TestCode): Swarm {
+  const invariantsArgs = options.invariantsFile === null ? [] : ["--invariants", options.invariantsFile];
+  const range: SweepRange = {
+    ...options,
+    isPreemptible: isPreemptible(subject),
+    isTargeted: true,
+    testArguments: [...invariantsArgs, ...options.testArguments],
+  };
+  const swarm = new Swarm(range, workload);
+  swarm.assertOptionsTakeEffect();
+  return swarm;
+}
+
+/** Draws a seed's options. `survival` redraws network settings that stalled the cluster in earlier runs. */
+function drawSeedCase(seed: number, swarm: Swarm, survival: NetworkSurvival): SeedCase {
+  // Bypass `survival` for brief faults, because a cluster may survive brief faults even if long faults stall it.
+  const options = swarm.hasBriefFaults(seed)
+    ? swarm.draw(seed)
+    : survival.choose(seed, (attempt) => swarm.draw(seed, attempt));
+  const secondOptions = swarm.hasOwnKeysRun(seed)
+    ? survival.choose(seed, (attempt) => swarm.drawOwnKeys(seed, attempt))
+    : null;
+  return { options, secondOptions, seed };
+}
+
+function wasRecoveryCut(result: SeedResult["result"]): boolean {
+  const longestPause = isFullRun(result)
+    ? measureLongestPause(getRun(result.outcome).history)
+    : result.longestPause;
+  return hasEndedEarly(result.options, longestPause);
+}
+
+/** Stores one unavailable run as an example, and records the seeds of the others with it. */
+function storeUnavailableRun(
+  run: CompletedRun,
+  unstoredSeeds: readonly number[],
+  storage: StoreConfig,
+): StoredRun {
+  const folder = storeRun(run, storage);
+  if (findFailureCause(run.outcome, { mayBeUnavailable: false }) !== null)
+    writeFailureRecord(folder, { ...describeFailure(run), seed: run.seed, unstoredSeeds });
+  return { ...run, folder };
 }
 
 function listSeeds({ from, seeds, shard }: SweepOptions): readonly number[] {

@@ -4,12 +4,14 @@ import { formatMetric, type ReportedMetricName, type ReportedMetrics } from "@go
 import { quantiles } from "@gossip-glomers/checkers";
 import type { Status } from "@gossip-glomers/engine";
 import type { Nanoseconds } from "@gossip-glomers/trace";
-import { isDead, type Service, type SuccessCount } from "../run/service.ts";
+import { type Availability, isDead, type SuccessCount } from "../run/availability.ts";
+
+const NS_PER_HOUR = 3.6e12;
 
 /** Ordered from best to worst. */
 const STATUSES: readonly Status[] = ["valid", "unknown", "invalid", "crashed"];
 
-/** An unavailable run is not valid only because too few operations succeeded. */
+/** A run is "unavailable" if its only problem is that too few operations succeeded. */
 export type SweepStatus = Status | "unavailable";
 
 export class Tally {
@@ -36,12 +38,12 @@ export class Tally {
     this.#counts.set("unavailable", this.count("unavailable") - runs);
   }
 
-  addService(service: Service): void {
+  addAvailability(availability: Availability): void {
     this.#duringFaults = {
-      attempted: this.#duringFaults.attempted + service.duringFaults.attempted,
-      succeeded: this.#duringFaults.succeeded + service.duringFaults.succeeded,
+      attempted: this.#duringFaults.attempted + availability.duringFaults.attempted,
+      succeeded: this.#duringFaults.succeeded + availability.duringFaults.succeeded,
     };
-    if (isDead(service)) this.#deadRuns++;
+    if (isDead(availability)) this.#deadRuns++;
   }
 
   get duringFaults(): SuccessCount {
@@ -79,23 +81,23 @@ export class Tally {
 
   /** The total duration of all runs on the nodes' clock. */
   get virtualHours(): number {
-    return this.#virtualTime / 3.6e12;
+    return this.#virtualTime / NS_PER_HOUR;
   }
 
   /** The minimum, median and maximum of each figure. */
   get spreads(): readonly Spread[] {
-    return [...this.#figures].flatMap(([name, values]) => {
+    const spreads: Spread[] = [];
+    for (const [name, values] of this.#figures) {
       const [min, median, max] = quantiles(values, [0, 0.5, 1]);
-      if (min === undefined || median === undefined || max === undefined) return [];
-      return [
-        {
-          name,
-          min: formatMetric(name, min),
-          median: formatMetric(name, median),
-          max: formatMetric(name, max),
-        },
-      ];
-    });
+      if (min === undefined || median === undefined || max === undefined) continue;
+      spreads.push({
+        name,
+        min: formatMetric(name, min),
+        median: formatMetric(name, median),
+        max: formatMetric(name, max),
+      });
+    }
+    return spreads;
   }
 }
 

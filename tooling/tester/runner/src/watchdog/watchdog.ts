@@ -1,18 +1,20 @@
 /**
- * Watches the main thread, from a thread of its own.
+ * Watches the main thread from a separate thread.
  *
- * Two kinds of user code run in the main thread, where an endless loop blocks everything: a workload's file, and the
- * server function that a test passes to `simulate`. The watchdog's thread samples two numbers in shared memory, and acts when
- * one of them stays the same for too long:
+ * Two kinds of user code run in the main thread, where an endless loop blocks everything: a workload file,
+ * and the server function that a test passes to `simulate`. The watchdog thread samples two numbers in shared
+ * memory, and acts when one of them stays the same for too long:
  *
  * - The id of the current call to a workload function. The watchdog interrupts the main thread through V8's
  *   inspector, without opening a port. The interrupt runs on the stuck function's stack, so its stack trace
  *   locates the loop.
  * - A heartbeat, which a timer advances while `simulate` runs. If it stalls, the watchdog prints the seed.
  *
- * It also interrupts the main thread to check the memory, because a checker blocks the event loop too.
+ * The watchdog also interrupts the main thread to check its memory use, because a checker blocks the event
+ * loop too.
  *
- * Programs in virtual time run in worker threads, which the main thread can watch and end by itself.
+ * Programs in virtual time need no watchdog thread. They run in worker threads, which the main thread can
+ * watch and terminate.
  */
 import { closeSync } from "node:fs";
 import { Worker } from "node:worker_threads";

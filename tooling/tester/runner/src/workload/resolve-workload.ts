@@ -1,3 +1,4 @@
+/** Resolves the value of `-w`, which is the name of a built-in workload or the path of a file. */
 import { isWorkloadFile, selectWorkload, type Workload } from "@gossip-glomers/engine/data";
 import type { EndlessLoopHandler } from "../watchdog/watchdog.ts";
 

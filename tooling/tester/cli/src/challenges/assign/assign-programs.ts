@@ -157,8 +157,8 @@ export function draftTable(
   const table = new Map<Part, ChosenProgram | NoChoice>();
   for (const part of parts) {
     const choice = chooseWithoutConfig(flags, getGoal(part), folder);
-    const isGuess = !("subject" in choice) || choice.origin === "guessed";
-    if (!hasParts && isGuess && isUnattempted(folder.contents, getGoal(part))) {
+    const isExplicit = "subject" in choice && choice.origin !== "guessed";
+    if (!hasParts && !isExplicit && isUnattempted(folder.contents, getGoal(part))) {
       table.set(part, UNATTEMPTED);
       continue;
     }

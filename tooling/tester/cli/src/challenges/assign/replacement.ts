@@ -78,11 +78,13 @@ async function compareChoices({ program, parts }: Naming, place: Place): Promise
   const affected = listAffectedParts(parts);
   const after = before.withRemembered(record);
   const previous = new Map(affected.map((part) => [part, findProgram(part, before)]));
+  /** Lists the parts whose program in `folder` differs from their previous program. */
   async function listReplaced(folder: Folder): Promise<readonly Part[]> {
     const found: Part[] = [];
-    for (const [part, old] of previous) {
-      if (old !== undefined && !(await isSameProgram(old, findProgram(part, folder), place)))
-        found.push(part);
+    for (const [part, previousProgram] of previous) {
+      if (previousProgram === undefined) continue;
+      const isSame = await isSameProgram(previousProgram, findProgram(part, folder), place);
+      if (!isSame) found.push(part);
     }
     return found;
   }
@@ -90,6 +92,7 @@ async function compareChoices({ program, parts }: Naming, place: Place): Promise
   const [subject] = replaced.map((part) => previous.get(part));
   if (subject === undefined) return null;
 
+  // Check whether naming the previous program again would restore every part.
   const undone = after.withRemembered(addToRecord(listRecordEntries(parts, subject), record));
   const canRemember = !isInOurSolution(resolve(place.directory, subject.file));
   const isRestored = canRemember && (await listReplaced(undone)).length === 0;

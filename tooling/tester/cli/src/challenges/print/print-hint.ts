@@ -81,9 +81,9 @@ async function chooseAmong(
 }
 
 /**
- * Finds the most advanced part that the user has passed, and returns the next part. Considers only parts that
- * have a program. Ignores earlier parts even if they are `changed` or `failed`. Users keep extending one
- * program, so their solution to 3e may now fail 3d.
+ * Returns the part that the user is working on: the one after the last part that they have passed. Considers
+ * only parts that have a program. Ignores earlier parts even if they are `changed` or `failed`. Users keep
+ * extending one program, so their solution to 3e may now fail 3d.
  */
 async function findCurrentPart(
   parts: readonly Part[],

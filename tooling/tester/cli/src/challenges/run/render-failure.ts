@@ -50,8 +50,8 @@ import {
 import type { Presentation } from "@gossip-glomers/runner/parts/task";
 import { describeRealModulesCaveat } from "@gossip-glomers/runner/run/real-modules";
 import type { CompletedRun } from "@gossip-glomers/runner/run/run-test";
-import { debugCommandFor } from "@gossip-glomers/runner/store/blame";
 import { readRecordedCode } from "@gossip-glomers/runner/store/code-file";
+import { buildDebugCommand } from "@gossip-glomers/runner/store/debug-command";
 import { writePage } from "@gossip-glomers/runner/store/write-page";
 import { buildCheckCommand } from "../../print/print-run.ts";
 import { getCommandColumns } from "../../terminal/command-layout.ts";
@@ -260,7 +260,7 @@ function renderInFull(
     colours: presentation.colours,
     columns: presentation.columns,
     commandColumns: getCommandColumns(presentation),
-    debugCommand: debugCommandFor(store, judged),
+    debugCommand: buildDebugCommand(store, judged),
     againLabel: getAgainLabel(presentation),
     code: violationCode === null ? code : null,
   });

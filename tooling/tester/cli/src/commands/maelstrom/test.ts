@@ -14,7 +14,7 @@ import {
 } from "@gossip-glomers/runner/store/output-files";
 import { prepareStore } from "@gossip-glomers/runner/store/prepare-store";
 import { flagValue } from "@gossip-glomers/trace";
-import { recheck, renderRecheck } from "../../maelstrom/recheck.ts";
+import { type Recheck, recheck, renderRecheck } from "../../maelstrom/recheck.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
 import {
   type MaelstromResult,
@@ -115,22 +115,33 @@ Exit codes, Maelstrom's own:
       return interruption.cause.code;
     }
     const runs = result.folders.map((folder) => recheck(folder, readSettings(line.flags)));
-    const renderReport = (colours: boolean): string => {
-      const paragraphs = [renderMaelstromVerdict(result, runs.at(-1) ?? null, colours)];
-      for (const run of runs) paragraphs.push(renderRecheck(run, directory, { colours }));
-      // This happens if the launcher is not really Maelstrom, or if the store was emptied during the run.
-      if (runs.length === 0 && readMaelstromVerdict(result.exit) !== null) {
-        paragraphs.push(
-          `Stored   nothing: Maelstrom has left no run in ${store}, so its word is all there is; see its output`,
-        );
-      }
-      return paragraphs.join("\n\n");
-    };
-    output.print(`${renderReport(output.colours)}\n\n${footer}`);
-    writeSummary(summaryFile, line, renderReport(false));
+    const renderAs = (colours: boolean): string => renderReport(result, runs, { store, directory, colours });
+    output.print(`${renderAs(output.colours)}\n\n${footer}`);
+    writeSummary(summaryFile, line, renderAs(false));
     return exitCodeForMaelstrom(result.exit);
   },
 });
+
+/** Renders Maelstrom's verdict, followed by our own check of each run. */
+function renderReport(
+  result: MaelstromResult,
+  runs: readonly Recheck[],
+  {
+    store,
+    directory,
+    colours,
+  }: { readonly store: string; readonly directory: string; readonly colours: boolean },
+): string {
+  const paragraphs = [renderMaelstromVerdict(result, runs.at(-1) ?? null, colours)];
+  for (const run of runs) paragraphs.push(renderRecheck(run, directory, { colours }));
+  // This happens if the launcher is not really Maelstrom, or if the store was emptied during the run.
+  if (runs.length === 0 && readMaelstromVerdict(result.exit) !== null) {
+    paragraphs.push(
+      `Stored   nothing: Maelstrom has left no run in ${store}, so its word is all there is; see its output`,
+    );
+  }
+  return paragraphs.join("\n\n");
+}
 
 /** Writes the command and its report as Markdown, if `--summary` was given. */
 function writeSummary(file: OutputFile | null, line: CommandLine, report: string): void {

@@ -4,7 +4,7 @@
  *
  * The scheduler does not say which program caused a wait, so we split waits in proportion to CPU use. If
  * other programs account for 10 % of the CPU use, we count 10 % of each wait. Load from the nodes themselves
- * therefore never excuses a failure.
+ * therefore never makes a failure inconclusive.
  */
 import type { LoadSample, NodeLoad } from "@gossip-glomers/trace";
 import type { SchedulerReading, ThreadTimes, TreeReading } from "./scheduler.ts";
@@ -53,12 +53,14 @@ export class WaitLedger {
     this.#previous = reading;
     const { durationMs, activeMs, longestLatenessMs, totalLatenessMs } = observation;
     const isBusy = activeMs > durationMs * SATURATED_FRACTION;
+    // Without scheduler statistics, estimate every wait from how late our timers fired.
     if (previous === null || reading === null) {
       const estimates = [...new Set(nodes.values())].map((node) => estimateFromTimers(node, observation));
       const isSaturated = isBusy && totalLatenessMs < activeMs / 2;
       return buildSample(durationMs, longestLatenessMs, totalLatenessMs, estimates, isSaturated);
     }
 
+    // Compute the share of the CPU use that belongs to programs other than this process and the nodes.
     const timesByLeader = new Map<number, TreeTimes>();
     let ownMs = observation.ranMs;
     for (const [leader, tree] of reading.trees) {
@@ -68,8 +70,8 @@ export class WaitLedger {
     }
     const usedMs = durationMs * reading.processors - (reading.idleMs - previous.idleMs);
     // Count cgroup throttling like CPU time taken by other programs.
-    const foreignMs = Math.max(0, usedMs - ownMs) + reading.throttledMs - previous.throttledMs;
-    const foreignShare = foreignMs > 0 ? foreignMs / (foreignMs + ownMs) : 0;
+    const othersMs = Math.max(0, usedMs - ownMs) + reading.throttledMs - previous.throttledMs;
+    const othersShare = othersMs > 0 ? othersMs / (othersMs + ownMs) : 0;
 
     const ownThread = subtract(reading.ownThread, previous.ownThread);
     const loads: NodeLoad[] = [];
@@ -82,15 +84,15 @@ export class WaitLedger {
       }
       const waitedMs = Math.min(durationMs, times.waitedMs + estimateUnseenWait(times, ownThread));
       const awakeMs = Math.min(durationMs, times.ranMs + waitedMs);
-      loads.push({ node, waitedMs: waitedMs * foreignShare, awakeMs });
+      loads.push({ node, waitedMs: waitedMs * othersShare, awakeMs });
     }
-    // Split the stall into time in the run queue and the rest. Scale the queue time by `foreignShare`,
+    // Split the stall into time in the run queue and the rest. Scale the queue time by `othersShare`,
     // because this process and the nodes cause some of that wait themselves. Count the rest in full, because
     // the process or the whole machine was suspended.
-    const stallMs = longestLatenessMs - Math.min(longestLatenessMs, ownThread.waitedMs) * (1 - foreignShare);
-    const ownWaitMs = Math.max(stallMs, ownThread.waitedMs * foreignShare);
+    const stallMs = longestLatenessMs - Math.min(longestLatenessMs, ownThread.waitedMs) * (1 - othersShare);
+    const ownWaitMs = Math.max(stallMs, ownThread.waitedMs * othersShare);
     // If we mostly waited for CPUs that the nodes kept busy, the nodes were the bottleneck.
-    const isSaturated = isBusy && ownThread.waitedMs * (1 - foreignShare) < activeMs / 2;
+    const isSaturated = isBusy && ownThread.waitedMs * (1 - othersShare) < activeMs / 2;
     return buildSample(durationMs, stallMs, ownWaitMs, loads, isSaturated);
   }
 

@@ -56,7 +56,7 @@ export class Scheduler {
   readonly #processorNames: ReadonlySet<string>;
   readonly #quotaFiles: readonly string[];
   /** Processes that belong to no tree. A machine has hundreds, so each is examined only once. */
-  #strangers: ReadonlySet<number> = new Set();
+  #unrelatedPids: ReadonlySet<number> = new Set();
   #leaderCount = 0;
 
   /** @param root - the folder that contains `proc` and `sys` */
@@ -93,27 +93,27 @@ export class Scheduler {
    * that left the session.
    */
   #findMembers(leaders: readonly number[]): ReadonlyMap<number, ReadonlyMap<number, ProcessStatus>> {
-    // Clear `#strangers` when a leader is added, because the set may contain the new leader's processes.
-    if (leaders.length !== this.#leaderCount) this.#strangers = new Set();
+    // Clear `#unrelatedPids` when a leader is added, because the set may contain the new leader's processes.
+    if (leaders.length !== this.#leaderCount) this.#unrelatedPids = new Set();
     this.#leaderCount = leaders.length;
     const pids = listNames(this.#proc).map(Number).filter(Number.isInteger);
     const statuses = new Map<number, ProcessStatus>();
     for (const pid of pids) {
-      if (this.#strangers.has(pid)) continue;
+      if (this.#unrelatedPids.has(pid)) continue;
       const status = parseStatus(readIfPresent(`${this.#proc}/${pid}/stat`));
       if (status !== null) statuses.set(pid, status);
     }
 
     const trees = new Map(leaders.map((leader) => [leader, new Map<number, ProcessStatus>()]));
-    const strangers = new Set(pids);
+    const unrelatedPids = new Set(pids);
     for (const [pid, status] of statuses) {
       let ancestor: ProcessStatus | undefined = status;
       while (ancestor !== undefined && !trees.has(ancestor.session)) ancestor = statuses.get(ancestor.parent);
       if (ancestor === undefined) continue;
       trees.get(ancestor.session)?.set(pid, status);
-      strangers.delete(pid);
+      unrelatedPids.delete(pid);
     }
-    this.#strangers = strangers;
+    this.#unrelatedPids = unrelatedPids;
     return trees;
   }
 
@@ -150,7 +150,7 @@ function readThread(folder: string): ThreadTimes | null {
 }
 
 function parseStatus(text: string): ProcessStatus | null {
-  // The program's name stands in parentheses, and may contain anything.
+  // Find the last parenthesis, because the program's name is in parentheses and may contain any character.
   const nameEnd = text.lastIndexOf(")");
   if (nameEnd < 0) return null;
   const fields = text.slice(nameEnd + 2).split(" ");

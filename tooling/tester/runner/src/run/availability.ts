@@ -15,20 +15,23 @@ export interface SuccessCount {
  * A run's success counts. They exclude the final phase, because it runs without faults or the configured
  * latency.
  */
-export interface Service {
+export interface Availability {
   readonly mainPhase: SuccessCount;
   /** The operations that ended while a fault was in force. */
   readonly duringFaults: SuccessCount;
 }
 
 /**
- * A cluster counts as dead below this success rate. Even a dead cluster completes a few operations, for
- * example before the first fault.
+ * A run counts as *dead* below this success rate. Even a cluster that does not work completes a few
+ * operations, for example before the first fault.
  */
 const MIN_LIVE_SHARE = 0.1;
 
 /** Returns null for a run that crashed. */
-export function measureService(outcome: RunOutcome, { isAnswer, isRefusal }: Workload): Service | null {
+export function measureAvailability(
+  outcome: RunOutcome,
+  { isAnswer, isRefusal }: Workload,
+): Availability | null {
   if (outcome.kind === "crashed") return null;
   const { run } = outcome.judged;
   const faults = listFaults(run);
@@ -45,6 +48,6 @@ export function measureService(outcome: RunOutcome, { isAnswer, isRefusal }: Wor
   return { mainPhase: count(completions), duringFaults: count(duringFaults) };
 }
 
-export function isDead({ mainPhase }: Service): boolean {
+export function isDead({ mainPhase }: Availability): boolean {
   return mainPhase.succeeded < MIN_LIVE_SHARE * mainPhase.attempted;
 }
