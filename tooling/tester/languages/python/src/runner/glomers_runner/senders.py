@@ -44,7 +44,11 @@ def find_sender(data: bytes, frame: FrameType | None) -> tuple[str, int] | tuple
     # that the line which submits work to a pool is shared.
     _note_served(strand.source_stack, message_type)
     sender = strand
-    if index is None and strand.producer is not None and (message_type == "init_ok" or _may_only_write(stack)):
+    if (
+        index is None
+        and strand.producer is not None
+        and (message_type == "init_ok" or _may_only_write(stack))
+    ):
         sender = strand.producer
         stack += strand.source_stack
         index = _find_sending_frame(stack, message_type)
