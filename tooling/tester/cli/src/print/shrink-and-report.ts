@@ -1,5 +1,5 @@
 /** Shrinks a failure for `shrink`, `sweep` and `explore`, and prints the result. */
-import { expandAroundSubject, isUnexplained, phrase, render } from "@gossip-glomers/diagnostics";
+import { expandAroundTopic, isUnexplained, phrase, render } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import { getCliName } from "@gossip-glomers/runner/cli-name";
@@ -91,7 +91,7 @@ function withWholeRunShown(shrunk: CompletedRun, found: CompletedRun): Completed
   const [first, ...others] = outcome.judged.findings;
   if (original === undefined || first === undefined || !isUnexplained(original) || isUnexplained(first))
     return shrunk;
-  const findings = [expandAroundSubject(outcome.judged.run, first) ?? first, ...others];
+  const findings = [expandAroundTopic(outcome.judged.run, first) ?? first, ...others];
   return { ...shrunk, outcome: { ...outcome, judged: { ...outcome.judged, findings } } };
 }
 

@@ -28,7 +28,7 @@ export {
   type StoryCase,
   type StoryStep,
 } from "./finding/story.ts";
-export { type FailureSubject, findSubject, isAbortedRead } from "./finding/subject.ts";
+export { type FailureTopic, findTopic, isAbortedRead } from "./finding/topic.ts";
 export { getTraits, isReasonForVerdict, isStormFinding } from "./finding/traits.ts";
 export { listThrowingLines, toLoggedError } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
@@ -64,7 +64,7 @@ export type { UnfiredFault } from "./results/unfired-faults.ts";
 export { addMessageStep } from "./steps/quoted-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
 export {
-  expandAroundSubject,
+  expandAroundTopic,
   expandToWholeRun,
   isUnexplained,
   preferWholeRun,

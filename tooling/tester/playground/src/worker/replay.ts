@@ -60,7 +60,7 @@ async function recordCode(
   if (failure.steps.length === 0) return null;
   const plan = planRecording(failure, run, isStormFinding(finding));
   const recorder = new bundle.Recorder();
-  recorder.focusOn(plan.messages, plan.subject);
+  recorder.focusOn(plan.messages, plan.topic);
 
   const end = new AbortController();
   const write = (event: TraceEvent): void => {

@@ -12,7 +12,7 @@ import type { FindingKind } from "../finding/kinds.ts";
 import { namesCause } from "../finding/proven-cause.ts";
 import type { Step, StoryCase } from "../finding/story.ts";
 import { renderStep } from "../finding/story.ts";
-import { findSubject } from "../finding/subject.ts";
+import { findTopic } from "../finding/topic.ts";
 import type { OwnTraits } from "../finding/traits.ts";
 import { addLogQuotes } from "../logs/about-message.ts";
 import { completeStory } from "../steps/complete-story.ts";
@@ -88,12 +88,10 @@ export function buildFindings(
   const summary = [headline, ...because, ...countNote, ...listPhrases(advice)];
   const storyBecause = joinPhrases(because, advice);
 
-  const { subject, steps, quotes: stepQuotes } = completeCase(run, kind, first);
+  const { topic, steps, quotes: stepQuotes } = completeCase(run, kind, first);
   // Add no log lines if the case already cites source lines or output, to avoid repetition.
   const hasOutput = first.lines?.length || ownQuotes.some(({ id }) => id === "detail-output");
-  const evidence = hasOutput
-    ? ownQuotes
-    : addLogQuotes(run, subject, steps, [headline, ...because], ownQuotes);
+  const evidence = hasOutput ? ownQuotes : addLogQuotes(run, topic, steps, [headline, ...because], ownQuotes);
   const quotes = [...evidence, ...stepQuotes];
   const node = findNode(run, first);
   const failedAt = (first.lines ?? []).map(({ file, line }) => ({ file, line }));
@@ -189,9 +187,9 @@ function getLabel({ label, headline }: FindingCase): Phrase {
 }
 
 function completeCase(run: Run, kind: FindingKind, { headline, steps = [], key, signature }: FindingCase) {
-  const named = findSubject(run, headline, steps);
-  const subject = { ...named, key: key ?? named.key };
-  return { subject, ...completeStory(run, steps, subject, namesCause(kind, signature)) };
+  const named = findTopic(run, headline, steps);
+  const topic = { ...named, key: key ?? named.key };
+  return { topic, ...completeStory(run, steps, topic, namesCause(kind, signature)) };
 }
 
 function listMessageIds(run: Run, { messages, operations = [] }: FindingCase): readonly number[] {

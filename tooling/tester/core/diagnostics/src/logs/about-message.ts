@@ -19,7 +19,7 @@ import {
 } from "@gossip-glomers/trace";
 import { findPrecedingInput } from "../evidence/request-trail.ts";
 import type { Quote, Step } from "../finding/story.ts";
-import type { FailureSubject } from "../finding/subject.ts";
+import type { FailureTopic } from "../finding/topic.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import {
@@ -43,7 +43,7 @@ const MAX_DELAY_NS: Nanoseconds = 1e8;
  */
 export function addLogQuotes(
   run: Run,
-  { waiting }: FailureSubject,
+  { waiting }: FailureTopic,
   steps: readonly Step[],
   sentences: readonly Phrase[],
   ownQuotes: readonly Quote[],

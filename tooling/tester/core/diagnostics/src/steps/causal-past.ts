@@ -24,7 +24,7 @@ import { listWrittenValues } from "../evidence/operation-values.ts";
 import { printKey } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { Step } from "../finding/story.ts";
-import type { FailureSubject } from "../finding/subject.ts";
+import type { FailureTopic } from "../finding/topic.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { classifyOutcome } from "./annotate.ts";
 import { findStepMessage, listStepMessages } from "./arrange.ts";
@@ -54,7 +54,7 @@ interface Write extends Moment {
 export function* walkCausalPast(
   run: Run,
   steps: readonly Step[],
-  { key, waiting }: FailureSubject,
+  { key, waiting }: FailureTopic,
 ): Generator<SendEvent> {
   const journal = Journal.of(run);
   const toMoment = (message: SendEvent): Moment => ({

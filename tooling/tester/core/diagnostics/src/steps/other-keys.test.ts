@@ -1,7 +1,7 @@
 import { runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { TxnRunBuilder } from "../../test/transactions/txn-run-builder.ts";
-import { expandAroundSubject } from "./whole-run.ts";
+import { expandAroundTopic } from "./whole-run.ts";
 
 /** n1 writes key 7 and replicates it, and then n0 reads from key 5 a value that nobody wrote. */
 function drawRun(isFinalPhase: boolean, { losesWrite = false } = {}) {
@@ -21,7 +21,7 @@ function drawRun(isFinalPhase: boolean, { losesWrite = false } = {}) {
   const [finding = expect.unreachable()] = builder.diagnoseUnder("read-committed");
   const markPhase = (event: TraceEvent): TraceEvent =>
     event.kind === "op" && isFinalPhase ? { ...event, op: { ...event.op, final: true } } : event;
-  const steps = expandAroundSubject(runOfEvents(builder.events.map(markPhase)), finding)?.story.steps ?? [];
+  const steps = expandAroundTopic(runOfEvents(builder.events.map(markPhase)), finding)?.story.steps ?? [];
   return Object.entries({ write: write.request, copy, ack, batch, opaque, lost })
     .filter(([, id]) => steps.some(({ message }) => message === id))
     .map(([name]) => name);

@@ -21,7 +21,7 @@ import {
   listWrittenValues,
 } from "../evidence/operation-values.ts";
 import type { Story } from "../finding/story.ts";
-import { findSubject } from "../finding/subject.ts";
+import { findTopic } from "../finding/topic.ts";
 
 interface Write {
   readonly request: number;
@@ -34,7 +34,7 @@ interface Write {
  */
 export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story): ReadonlySet<number> {
   const ids = new Set<number>();
-  const { key } = findSubject(run, phrases.headline, steps);
+  const { key } = findTopic(run, phrases.headline, steps);
   // Keep all messages in the story if a node lost a write. Even a message about another key may have erased
   // that write.
   if (key === undefined || hasNodeLostWrite(run, key)) return ids;

@@ -44,7 +44,7 @@ export function expandToWholeRun(run: Run, finding: Finding, view: StoryView): F
  * Like `expandToWholeRun`, for the short report of a shrunk run. Omits messages about unrelated keys
  * (other-keys.ts), and the final phase's unsuccessful retries of a read.
  */
-export function expandAroundSubject(run: Run, finding: Finding): Finding | null {
+export function expandAroundTopic(run: Run, finding: Finding): Finding | null {
   if (run.events.length > MAX_EVENTS) return null;
   const omitted = [...findMessagesAboutOtherKeys(run, finding.story), ...listRetryMessages(run, finding)];
   return expand(run, finding, "screen", new Set(omitted));

@@ -3,7 +3,7 @@ import { type Run, runOfEvents } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { areNodesIsolated } from "../causes/isolated-nodes.ts";
-import { findSubject } from "../finding/subject.ts";
+import { findTopic } from "../finding/topic.ts";
 import { explainLocalAnswer } from "../linearizability/local-answer.ts";
 import { listRegisterCalls } from "../linearizability/operations.ts";
 import { completeStory } from "../steps/complete-story.ts";
@@ -85,7 +85,7 @@ test.each([
   const run = isFromMaelstrom ? reconstruct(builder) : runOfEvents(builder.events);
   const steps = listRegisterCalls(run).map(({ end }) => replyStep(run, end, { isWrong: true }));
   expect(steps.map((step) => render(step.phrase))).toEqual([`${replier} returns 2`]);
-  const { quotes } = completeStory(run, steps, findSubject(run, phrase("case-unexplained"), steps), false);
+  const { quotes } = completeStory(run, steps, findTopic(run, phrase("case-unexplained"), steps), false);
   expect(quotes.some(({ id }) => id === "detail-unproven-replier")).toBe(replier !== "n1");
 });
 
@@ -130,7 +130,7 @@ test.each([true, false])("a cut says when it began if it is drawn after its drop
   builder.drop(lost);
   const run = reconstruct(builder);
   const own = [messageStep(run, lost)];
-  const { steps } = completeStory(run, own, findSubject(run, phrase("case-unexplained"), own), false);
+  const { steps } = completeStory(run, own, findTopic(run, phrase("case-unexplained"), own), false);
   const cut = steps.find(({ role }) => role === "cut");
   expect(cut?.phrase.id === "step-starting-after").toBe(isEarly);
 });

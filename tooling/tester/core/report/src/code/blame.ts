@@ -17,11 +17,11 @@ import { type Failure, findExecutions, findWrongStep } from "./failure.ts";
 import { hasFact, isProven, isStalled, listStatements, losesData, printsText } from "./lines.ts";
 
 /** Orders steps by importance: the root cause, the wrong reply, and then the rest. */
-export function rankSteps({ steps, subject }: Failure): StoryStep[] {
+export function rankSteps({ steps, topic }: Failure): StoryStep[] {
   const rootCauses = steps.filter(({ isRootCause }) => isRootCause);
   const wrongSteps = steps.filter(({ isWrong }) => isWrong);
   // If a request is unanswered, skip steps about other messages, which may be unrelated.
-  const request = subject.waiting?.request.id;
+  const request = topic.waiting?.request.id;
   const related = steps.filter(({ message }) => request === undefined || message === request);
   return [...rootCauses, ...wrongSteps, ...related];
 }
@@ -43,9 +43,9 @@ export function findActors(step: StoryStep, executions: readonly Execution[], ru
  * execution that contains an `isProven` line.
  */
 export function listBlamed(failure: Failure, executions: readonly Execution[], run: Run): Execution[] {
-  const { steps, subject } = failure;
+  const { steps, topic } = failure;
   const proven = executions.filter(({ lines }) => lines.some(isProven));
-  const waiting = executions.filter(({ message }) => message === subject.waiting?.request.id);
+  const waiting = executions.filter(({ message }) => message === topic.waiting?.request.id);
   // A stall fully explains the failure, so ignore the story's steps.
   if (proven.some(({ lines }) => lines.some(isStalled))) return [...proven, ...waiting];
   const step = rankSteps(failure).find((each) => findActors(each, executions, run).length > 0);
@@ -112,10 +112,10 @@ export function correctStallBlame(steps: readonly StoryStep[], code: RunCode | n
 export function isAboutValue(failure: Failure, run: Run): boolean {
   const wrong = findWrongStep(failure);
   if (wrong?.role !== "answer") return false;
-  if (failure.isAtNamedLines || failure.subject.waiting !== undefined) return false;
+  if (failure.isAtNamedLines || failure.topic.waiting !== undefined) return false;
   if (findUnmatchedReplies(run).some(({ reply }) => reply.id === wrong.message)) return false;
   const reply = run.messages.get(wrong.message ?? -1);
   const isErrorAboutState = STATE_ERROR_CODES.has(reply && bodyField(reply, "code"));
-  if (failure.subject.key !== undefined && isErrorAboutState) return true;
+  if (failure.topic.key !== undefined && isErrorAboutState) return true;
   return wrong.operation === undefined || run.operationEvents.get(wrong.operation)?.op.type === "ok";
 }

@@ -2,7 +2,7 @@
  * Follows a value forwards from one execution (a node's work for one message or timer tick) to the next. The
  * value moves on in a message, or through state that a timer or a handler later reads.
  */
-import type { FailureSubject } from "@gossip-glomers/diagnostics";
+import type { FailureTopic } from "@gossip-glomers/diagnostics";
 import { type Execution, isExactRecord, printExactJson, type Run } from "@gossip-glomers/trace";
 import { formatSource } from "../format.ts";
 import {
@@ -24,7 +24,7 @@ export interface Search {
   readonly executions: readonly Execution[];
   readonly run: Run;
   readonly links: Links;
-  readonly subject: FailureSubject;
+  readonly topic: FailureTopic;
   /** The node that sent the wrong reply. */
   readonly replier: string | undefined;
   /** The state that the wrong reply was made from. */
@@ -172,10 +172,10 @@ function listMessages({ lines }: Execution): number[] {
 /** Whether an execution's message mentions the failing key or value. Always true for a timer. */
 export function mayCarry(
   { message, wasGivenValue }: Execution,
-  { subject, run }: Pick<Search, "subject" | "run">,
+  { topic, run }: Pick<Search, "topic" | "run">,
 ): boolean {
   const body = run.messages.get(message ?? -1)?.body;
-  const wanted = (subject.key ?? subject.value)?.replaceAll('"', "");
+  const wanted = (topic.key ?? topic.value)?.replaceAll('"', "");
   if (wasGivenValue === true || wanted === undefined || !isExactRecord(body)) return true;
   const { msg_id: _id, in_reply_to: _requestId, ...payload } = body;
   return containsWord(printExactJson(payload), wanted);

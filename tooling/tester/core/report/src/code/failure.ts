@@ -1,9 +1,9 @@
 /** Matches the steps of a failure's story to the recorded executions. */
 import {
-  type FailureSubject,
+  type FailureTopic,
   type Finding,
   findLastAttempt,
-  findSubject,
+  findTopic,
   getTraits,
   isAbortedRead,
   type StoryStep,
@@ -32,7 +32,7 @@ export interface Delay {
 /** The failure that a listing explains. */
 export interface Failure {
   readonly steps: readonly StoryStep[];
-  readonly subject: FailureSubject;
+  readonly topic: FailureTopic;
   /** The id of the last message that contained a lost value, if the node then stopped resending it. */
   readonly lastAttempt?: number | undefined;
   /**
@@ -61,11 +61,11 @@ export function toFailure(finding: Finding, run: Run): Failure {
   const { question } = getTraits(finding);
   const isAtNamedLines =
     question === "crash" || question === "data-race" || finding.kind === "uncaught-error";
-  const subject = findSubject(run, phrases.headline, steps);
+  const topic = findTopic(run, phrases.headline, steps);
   const blamedNode = phrases.because.find((fact) => fact.id === "stored-sum-differs")?.params.node;
   return {
     steps,
-    subject,
+    topic,
     lastAttempt: findLastAttempt(finding.story, run),
     healedAt: phrases.because.find((fact) => fact.id === "silent-after-loss")?.params.healedAt,
     delay: finding.kind === "missed-limit" ? findDelay(steps, run) : undefined,

@@ -7,9 +7,9 @@
  *     3. Find the *pivot*: a line in the loop iteration to show. If the anchor is in a loop, it is the pivot.
  *     4. For every other statement, choose the visit that is nearest to the pivot.
  */
-import type { FailureSubject } from "@gossip-glomers/diagnostics";
+import type { FailureTopic } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, Execution, Run } from "@gossip-glomers/trace";
-import { keepSubjectIterations } from "./follow-subject.ts";
+import { keepTopicIterations } from "./follow-topic.ts";
 import type { LineTree, Subtree } from "./line-tree.ts";
 import {
   changesState,
@@ -28,7 +28,7 @@ import {
 /** The facts about a failure that decide which loop iterations are relevant. */
 export interface Focus {
   readonly run: Run;
-  readonly subject: FailureSubject;
+  readonly topic: FailureTopic;
   /** The ids of the story's messages, the most important first. */
   readonly cited: readonly number[];
   /**
@@ -87,21 +87,21 @@ function keepRelevantIterations(
   focus: Focus,
   proposed: ExecutedLine | undefined,
 ): readonly ExecutedLine[] {
-  const { run, subject, cited, replier } = focus;
+  const { run, topic, cited, replier } = focus;
   const isPinned = (line: ExecutedLine): boolean =>
     line === proposed ||
     isSuspect(line) ||
     isProven(line) ||
     isInInterference(line) ||
     hasMarkedMessage(line, focus);
-  const onSubject = keepSubjectIterations(statements, tree, subject, run, statements.filter(isPinned));
-  if (execution.node === replier) return onSubject;
+  const onTopic = keepTopicIterations(statements, tree, topic, run, statements.filter(isPinned));
+  if (execution.node === replier) return onTopic;
 
-  const lostSends = onSubject.filter(
+  const lostSends = onTopic.filter(
     ({ messages }) => messages.some((id) => cited.includes(id)) && messages.some((id) => run.drops.has(id)),
   );
-  const pinned = [...onSubject.filter(isPinned), ...lostSends];
-  return keepSubjectIterations(onSubject, tree, { value: `"${replier}"` }, run, pinned);
+  const pinned = [...onTopic.filter(isPinned), ...lostSends];
+  return keepTopicIterations(onTopic, tree, { value: `"${replier}"` }, run, pinned);
 }
 
 /**

@@ -35,7 +35,7 @@ interface RecordingPlan {
   readonly followed: ReadonlySet<number>;
   readonly wrong: ReadonlySet<number> | undefined;
   readonly blamedNode: string | undefined;
-  readonly subject: { readonly key: string | undefined; readonly value: string | undefined };
+  readonly topic: { readonly key: string | undefined; readonly value: string | undefined };
   readonly visits: readonly Visit[];
   readonly wait: { readonly node: string; readonly from: Nanoseconds; readonly to: Nanoseconds } | undefined;
   readonly delay: Delay | undefined;
@@ -58,7 +58,7 @@ export function planRecording(
   isStorm = false,
   sources: readonly SourceFile[] = [],
 ): RecordingPlan {
-  const { steps, subject, unhandled } = failure;
+  const { steps, topic, unhandled } = failure;
   const storyEnd = Math.max(...steps.map(({ at, arrives }) => arrives ?? at));
   const until = isStorm ? storyEnd : storyEnd + GRACE_NS;
   const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
@@ -70,9 +70,9 @@ export function planRecording(
     : [];
   const followed = new Set(wrongSteps.flatMap(({ message }) => message ?? []));
   const visits = steps.flatMap(({ visit }) => visit ?? []);
-  const { key, value } = subject;
+  const { key, value } = topic;
   // If no step points to a source line, record the line at which the node was waiting.
-  const waiting = visits.length === 0 ? subject.waiting : undefined;
+  const waiting = visits.length === 0 ? topic.waiting : undefined;
   const wait = waiting && { node: waiting.node, from: waiting.at, to: Math.min(waiting.until, storyEnd) };
   const wrong = steps.filter(({ isWrong }) => isWrong).flatMap((step) => listStepMessages(step, run));
   return {
@@ -80,7 +80,7 @@ export function planRecording(
     blamedNode: failure.blamedNode,
     messages,
     followed,
-    subject: { key, value },
+    topic: { key, value },
     visits,
     wait,
     delay: failure.delay,

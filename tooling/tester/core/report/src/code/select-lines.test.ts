@@ -37,7 +37,7 @@ const wrongReply: StoryStep = {
   message: 9,
   isWrong: true,
 };
-const failure = { steps: [wrongReply], subject: { value: "7" } };
+const failure = { steps: [wrongReply], topic: { value: "7" } };
 
 type LineFields = Partial<ExecutedLine> & { readonly line: number };
 
@@ -99,7 +99,7 @@ it.each([
     { kind: "send", at: 5, id: 9, src: "n1", dest: "c2", body: { type: "read_ok" } },
   ]);
   const code = toCode([write, idleTimer, read]);
-  const { excerpts } = selectListing({ ...failure, subject: { key } }, code, keyedRun, "screen");
+  const { excerpts } = selectListing({ ...failure, topic: { key } }, code, keyedRun, "screen");
   expect(excerpts.some(({ execution }) => execution === idleTimer)).toBe(isFollowed);
 });
 
@@ -216,7 +216,7 @@ function listLastWrites(writes: readonly Partial<ExecutedLine>[], reader: readon
     createExecution(9, { message: 8 }, reader),
   ];
   const selection = new Selection(
-    new FoldCache({ run, subject: {}, cited: [], replier: undefined, marked: undefined }, toCode(executions)),
+    new FoldCache({ run, topic: {}, cited: [], replier: undefined, marked: undefined }, toCode(executions)),
   );
   for (const execution of executions.filter(({ message }) => message !== null)) selection.addWhole(execution);
   selection.addLastWrites(new Links(executions, run));

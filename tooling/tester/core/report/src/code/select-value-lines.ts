@@ -60,7 +60,7 @@ export function selectValueLines(
   const culprit = hasFaultyStep ? undefined : findCulprit(executions, listWrongRepliers(context), folds);
 
   if (culprit !== undefined && view !== "full-report") addReplyLines(selection, traced, context);
-  else if (failure.subject.contradicted !== undefined) addUpdateLines(selection, traced, context);
+  else if (failure.topic.contradicted !== undefined) addUpdateLines(selection, traced, context);
   else addPathLines(selection, traced, context);
 
   for (const site of listFailedWriteEffects(failure, folds, links)) selection.add(site);
@@ -99,7 +99,7 @@ function addUpdateLines(
   { path, pinned, onPath }: TracedValue,
   { failure, folds, links }: Context,
 ): void {
-  const senders = links.listSenders(failure.subject.contradicted?.message ?? -1);
+  const senders = links.listSenders(failure.topic.contradicted?.message ?? -1);
   for (const { execution, line } of senders) folds.include(execution, line);
   for (const site of [...pinned, ...senders]) selection.add(site);
   // The update and the read often run the same statements. Add the update's first, so that they appear there.

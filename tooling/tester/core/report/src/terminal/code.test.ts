@@ -1,4 +1,4 @@
-import type { FailureSubject, StoryStep } from "@gossip-glomers/diagnostics";
+import type { FailureTopic, StoryStep } from "@gossip-glomers/diagnostics";
 import {
   type ExecutedLine,
   type Execution,
@@ -44,11 +44,11 @@ const summing = createExecution("n0", 1, [
 function list(
   steps: readonly StoryStep[],
   executions: readonly Execution[],
-  subject: FailureSubject = {},
+  topic: FailureTopic = {},
   source: readonly string[] = SOURCE,
 ): string[] {
   const code = { sources: [{ file: "a.go", text: source.join("\n") }], executions };
-  const [listing = ""] = renderExecutedLines({ steps, subject }, code, runOfEvents([]), createStyle(false));
+  const [listing = ""] = renderExecutedLines({ steps, topic }, code, runOfEvents([]), createStyle(false));
   return listing.split("\n");
 }
 
@@ -70,7 +70,7 @@ it.each([
   const body = { type: "add", msg_id: 7 };
   const run = runOfEvents([{ kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body }]);
   const code = { sources: [{ file: "a.go", text }], executions: [createExecution("n0", 1, [createLine(1)])] };
-  const failure = { steps: [createStep({ message: 1, isRootCause: true })], subject: {} };
+  const failure = { steps: [createStep({ message: 1, isRootCause: true })], topic: {} };
   expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toContain(title);
 });
 
@@ -164,7 +164,7 @@ describe("for a failure at lines that its steps name", () => {
   const steps = visits.map((visit) => createStep({ role: "silence", visit }));
 
   function listPlaces(isAtNamedLines: boolean, view: typeof SCREEN | null, executions = racers): string[] {
-    const failure = { steps, subject: {}, isAtNamedLines };
+    const failure = { steps, topic: {}, isAtNamedLines };
     const code = { sources: [], executions };
     const [listing = ""] = renderExecutedLines(failure, code, runOfEvents([]), createStyle(false), view);
     return [...listing.matchAll(/^(▶?).*a\.go:(\d)/gm)].map(([, mark, line]) => `${mark}${line}`);
@@ -187,7 +187,7 @@ it("gives a path that the screen lacks, and then the shortest name that no other
     sources: files.map((file) => ({ file, text: "run()" })),
     executions: [createExecution("n0", 1, lines)],
   };
-  const failure = { steps: [createStep({ message: 1 })], subject: {} };
+  const failure = { steps: [createStep({ message: 1 })], topic: {} };
   const render = (view: typeof SCREEN | null) =>
     renderExecutedLines(failure, code, runOfEvents([]), createStyle(false), view)[0];
   expect(render(SCREEN)?.split("\n")).toEqual([
@@ -207,7 +207,7 @@ it.each(["\t", "    "])("keeps the relative indentation of code that is indented
     [1, 2, 3, 4].map((line) => createLine(line)),
   );
   const code = { sources: [{ file: "a.go", text }], executions: [execution] };
-  const failure = { steps: [createStep({ message: 1 })], subject: {} };
+  const failure = { steps: [createStep({ message: 1 })], topic: {} };
   expect(
     renderExecutedLines(failure, code, runOfEvents([]), createStyle(false))[0]?.split("\n").slice(1),
   ).toEqual(["    a.go:1  run()", "    a.go:2    run()", "    a.go:3      run()", "    a.go:4  run()"]);
@@ -257,7 +257,7 @@ it("writes notes as comments of Python, and does not take its division for one",
   const execution = createExecution("n0", 1, [createLine(1, { file: "a.py", values, messages: [11] })]);
   const code = { sources: [{ file: "a.py", text: "quorum = count // 2 + 1" }], executions: [execution] };
   const steps = [createStep({ message: 11, isRootCause: true })];
-  const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), createStyle(false));
+  const [listing] = renderExecutedLines({ steps, topic: {} }, code, runOfEvents([]), createStyle(false));
   expect(listing).toContain("quorum = count // 2 + 1  # quorum = 3");
 });
 
@@ -265,7 +265,7 @@ it("leaves the legend out of a listing that programs read", () => {
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [summing] };
   const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
   const style = { ...createStyle(false), omitsLegends: true };
-  const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), style);
+  const [listing] = renderExecutedLines({ steps, topic: {} }, code, runOfEvents([]), style);
   expect(listing).toMatch(/^ {2}n0 handles message 1\n {2}⋮ a\.go:2/);
 });
 
@@ -325,7 +325,7 @@ describe("a reply's arrival", () => {
 
   function listRows(lines: readonly ExecutedLine[], steps: readonly StoryStep[]): string[] {
     const code = { sources: [], executions: [createExecution("n0", 1, lines)] };
-    const [listing = ""] = renderExecutedLines({ steps, subject: {} }, code, run, createStyle(false));
+    const [listing = ""] = renderExecutedLines({ steps, topic: {} }, code, run, createStyle(false));
     return [...listing.matchAll(/a\.go:(\d) *(←)?/g)].map(([, line, arrow]) => arrow ?? line ?? "");
   }
 
@@ -354,7 +354,7 @@ it.each([
 ])("lists another request's handler without a reply only if it threw: $isListed", ({ logged, isListed }) => {
   const run = runOfEvents(logged.map((line) => ({ kind: "log", at: 0, node: "n1", line })));
   const other = createExecution("n1", 7, [createLine(2, { file: "a.js", facts: [{ kind: "no-reply" }] })]);
-  const failure = { steps: [createStep({ message: 11, isRootCause: true })], subject: {} };
+  const failure = { steps: [createStep({ message: 11, isRootCause: true })], topic: {} };
   const [listing] = renderExecutedLines(
     failure,
     { sources: [], executions: [summing, other] },
@@ -369,7 +369,7 @@ it("counts the messages of a line for which there is no room", () => {
   const body = { type: "read", key: "a key that takes much room" };
   const run = runOfEvents(ids.map((id) => ({ kind: "send", at: 0, id, src: "n0", dest: "lin-kv", body })));
   const code = { sources: [], executions: [createExecution("n0", 1, [createLine(4, { messages: ids })])] };
-  const failure = { steps: [createStep({ message: 10 })], subject: {} };
+  const failure = { steps: [createStep({ message: 10 })], topic: {} };
   expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toMatch(/→ .*→ .*, 3 more$/);
 });
 
@@ -379,7 +379,7 @@ it("does not count the replies for which there is no room as more requests", () 
   const replies = [12, 13].map((id) => ({ kind: "send", at: 0, id, src: "n1", dest: "n0", body }) as const);
   const line = createLine(4, { messages: [10, 11, 12, 13] });
   const code = { sources: [], executions: [createExecution("n0", 1, [line])] };
-  const failure = { steps: [createStep({ message: 10 })], subject: {} };
+  const failure = { steps: [createStep({ message: 10 })], topic: {} };
   const [listing] = renderExecutedLines(
     failure,
     code,
@@ -408,7 +408,7 @@ describe("for a value that a read lacks", () => {
 
   function listHandled(code: RunCode): (string | undefined)[] {
     const [listing = ""] = renderExecutedLines(
-      { steps, subject: { value: "7" } },
+      { steps, topic: { value: "7" } },
       code,
       run,
       createStyle(false),
@@ -449,7 +449,7 @@ it("notes a message on no line, if its sender is unknown", () => {
   const run = runOfEvents([{ kind: "send", at: 0, id: 20, src: "n0", dest: "c1", body: { type: "add_ok" } }]);
   const execution = createExecution("n0", 1, [createLine(2), createLine(0, { ...NO_PLACE, messages: [20] })]);
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [execution] };
-  const failure = { steps: [createStep({ message: 20, isRootCause: true })], subject: {} };
+  const failure = { steps: [createStep({ message: 20, isRootCause: true })], topic: {} };
   expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toMatch(
     /sum := 0\n +\(line unknown\) +→ c1 add_ok$/,
   );
@@ -482,7 +482,7 @@ it("lists the line at which the node stalled, and neither lists nor marks the la
 describe("a statement of several lines", () => {
   function listSource(text: string, lines: readonly ExecutedLine[]): string[] {
     const code = { sources: [{ file: "a.go", text }], executions: [createExecution("n0", 1, lines)] };
-    const failure = { steps: [createStep({ message: 1, isRootCause: true })], subject: {} };
+    const failure = { steps: [createStep({ message: 1, isRootCause: true })], topic: {} };
     const [listing = ""] = renderExecutedLines(failure, code, runOfEvents([]), createStyle(false));
     return listing.split("\n").slice(1);
   }
@@ -506,7 +506,7 @@ it("explains the marker of skipped lines only if the listing shows one", () => {
   const executions = [createExecution("n0", 1, passes)];
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions };
   const steps = [createStep({ role: "answer", message: 10, isRootCause: true, isWrong: true })];
-  const args = [{ steps, subject: {} }, code, runOfEvents([]), createStyle(false)] as const;
+  const args = [{ steps, topic: {} }, code, runOfEvents([]), createStyle(false)] as const;
   expect(renderExecutedLines(...args)[0]?.match(/⋮/g)).toHaveLength(2);
   expect(renderExecutedLines(...args, SCREEN)[0]).not.toContain("⋮");
 });

@@ -46,7 +46,7 @@ export function renderSetupCode(
   screen: ShortReportOptions | null = null,
 ): string[] {
   if (code === null) return [];
-  const failure = { steps: listFailedSetupSteps(run), subject: {}, isAtNamedLines: true };
+  const failure = { steps: listFailedSetupSteps(run), topic: {}, isAtNamedLines: true };
   return addHeading(renderExecutedLines(failure, code, run, style, screen));
 }
 
@@ -89,8 +89,8 @@ function renderPaths(paths: readonly string[], { columns, palette }: Style): str
  * Reports that no handler ran for an unanswered request. Says nothing if no executions were recorded, since
  * the recording may have failed.
  */
-function describeUnhandled({ subject }: Failure, { executions }: RunCode): string[] {
-  const request = subject.waiting?.request;
+function describeUnhandled({ topic }: Failure, { executions }: RunCode): string[] {
+  const request = topic.waiting?.request;
   if (request === undefined || executions.length === 0) return [];
   if (executions.some(({ message }) => message === request.id)) return [];
   return [`${INDENT}No handler of ${toSafeLine(request.dest)} was seen to run for message ${request.id}.`];

@@ -6,7 +6,7 @@
 import {
   describeLoggedErrors,
   describeOptionWarnings,
-  expandAroundSubject,
+  expandAroundTopic,
   type Finding,
   listIndependentErrors,
   listNodeWarnings,
@@ -86,7 +86,7 @@ function chooseContent({ run }: Judged, screen: Omit<Screen, "lead">, style: Sty
   const caption = wrapText(`${describeShrunkRun(shrunk.judged)}:`, style.columns);
   // Add related messages to the story even if it already names a cause. In a small run, the wrong cause may
   // fit by coincidence.
-  const finding = expandAroundSubject(shrunk.judged.run, shrunkFinding) ?? shrunkFinding;
+  const finding = expandAroundTopic(shrunk.judged.run, shrunkFinding) ?? shrunkFinding;
   return { run: shrunk.judged.run, caption, finding, code: shrunk.code };
 }
 

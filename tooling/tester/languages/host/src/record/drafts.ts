@@ -286,7 +286,7 @@ export function createSendStatement({ file, line }: SourceLocation): Statement {
  * Whether one of the line's variables holds the failing key or value. Only lines that handle a `cited`
  * message count.
  */
-export function hasSubject({ draft, values }: DraftLine, { cited, value }: RunRecords): boolean {
+export function hasTopic({ draft, values }: DraftLine, { cited, value }: RunRecords): boolean {
   if (value === undefined || draft.message === null || !cited.has(draft.message)) return false;
   return values.some(({ text }) => text === value || text === `"${value}"`);
 }

@@ -70,7 +70,7 @@ interface Wanted {
 }
 
 /** The printed form of the key or value involved in a failure. */
-export interface FailureSubject {
+export interface FailureTopic {
   readonly key?: string | undefined;
   /** A value missing from a read. */
   readonly value?: string | undefined;
@@ -103,7 +103,7 @@ export class Recorder {
    * Records the handlers of `messages` in full. This includes every loop iteration that involves `key` or
    * `value`. Other handlers get less detail.
    */
-  focusOn(messages: ReadonlySet<number>, { key, value }: FailureSubject): void {
+  focusOn(messages: ReadonlySet<number>, { key, value }: FailureTopic): void {
     this.#records.value = key ?? value;
     this.#records.isValueMissing = key === undefined;
     this.#records.cited = messages;

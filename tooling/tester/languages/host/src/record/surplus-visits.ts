@@ -4,7 +4,7 @@
  */
 import { hasKey, isWrite } from "./accesses.ts";
 import type { RunningCall } from "./calls.ts";
-import { type DraftLine, hasSubject, type RunRecords } from "./drafts.ts";
+import { type DraftLine, hasTopic, type RunRecords } from "./drafts.ts";
 
 /**
  * Keeps only the latest visit once a line exceeds its limit. The latest matters most, because a
@@ -58,7 +58,7 @@ function mustKeep(lines: readonly DraftLine[], start: number, end: number, run: 
     const line = lines[index];
     if (line === undefined) continue;
     if (!line.isSurplus || line.messages.length > 0) return true;
-    if (hasSubject(line, run) || writesMissingValue(line, run)) return true;
+    if (hasTopic(line, run) || writesMissingValue(line, run)) return true;
   }
   return false;
 }

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { Execution, Nanoseconds, TraceEvent, Visit } from "@gossip-glomers/trace";
 import { printComparedEvents } from "../record/compared-events.ts";
-import type { Delay, FailureSubject, Recorder } from "../record/recorder.ts";
+import type { Delay, FailureTopic, Recorder } from "../record/recorder.ts";
 import type { Wait } from "../record/stalls.ts";
 import type { MissingHandler } from "../record/start-up.ts";
 
@@ -22,7 +22,7 @@ export interface RecordingRequest {
   readonly wrong?: ReadonlySet<number> | undefined;
   /** If set, only an interference on this node can explain them. */
   readonly blamedNode?: string | undefined;
-  readonly subject: FailureSubject;
+  readonly topic: FailureTopic;
   /** Also record the executions of these lines. */
   readonly visits: readonly Visit[];
   /** Also record the line at which the node was blocked during this wait. */
@@ -55,7 +55,7 @@ export async function recordExecutions(
   repeat: Repeat,
 ): Promise<readonly Execution[]> {
   const { until, digest } = request;
-  recorder.focusOn(request.messages, request.subject);
+  recorder.focusOn(request.messages, request.topic);
   if (request.delay !== undefined) recorder.recordWaits();
   const end = new AbortController();
   const deadline = readClockMs() + MAX_RECORDING_MS;

@@ -11,7 +11,7 @@ import type { StepFields } from "./story.ts";
  * What a failure is about. Empty if the highlighted message itself is the problem, for example because it is
  * malformed.
  */
-export interface FailureSubject {
+export interface FailureTopic {
   readonly key?: string | undefined;
   /** The lost value, as it is printed. */
   readonly value?: string | undefined;
@@ -27,11 +27,7 @@ export interface FailureSubject {
 
 const FORGOTTEN: readonly Absence[] = ["forgotten", "partly-forgotten"];
 
-export function findSubject(
-  run: Run,
-  headline: HeadlinePhrase,
-  steps: readonly StepFields[],
-): FailureSubject {
+export function findTopic(run: Run, headline: HeadlinePhrase, steps: readonly StepFields[]): FailureTopic {
   const { params }: { readonly params: unknown } = headline;
   // If the headline covers all keys, use the key of the story's example.
   const key = getText(params, "key") ?? findPolledKey(steps);

@@ -1,6 +1,6 @@
 import { type ExecutedLine, runOfEvents } from "@gossip-glomers/trace";
 import { expect, it } from "vitest";
-import { keepSubjectIterations } from "./follow-subject.ts";
+import { keepTopicIterations } from "./follow-topic.ts";
 import { LineTree } from "./line-tree.ts";
 import { Outline } from "./outline.ts";
 
@@ -29,5 +29,5 @@ it.each([7, "7", "log/7"])("keeps only the loop pass that sent a message with th
   };
   const sources = [{ file: "a.py", text: "for key in keys:\n    read(key)" }];
   const tree = new LineTree(execution, new Outline({ sources, executions: [] }));
-  expect(keepSubjectIterations(lines, tree, { key: "7" }, run, [])).toEqual(createPass(1));
+  expect(keepTopicIterations(lines, tree, { key: "7" }, run, [])).toEqual(createPass(1));
 });
