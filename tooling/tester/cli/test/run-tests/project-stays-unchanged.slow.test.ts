@@ -1,5 +1,5 @@
 /** No command lets a node in virtual time change the user's project. The nightly test has the real-time runs. */
-import { readFileSync } from "node:fs";
+import { chmodSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
@@ -8,6 +8,7 @@ import { simulate } from "../../src/simulate/simulate.ts";
 import { exitCode } from "../../src/terminal/exit-code.ts";
 import {
   createUserProject,
+  type DestructiveNode,
   listSuccesses,
   PROGRAMS,
   type Project,
@@ -46,6 +47,19 @@ async function expectHarmless(project: Project, command: string, expectedCode: n
   project.expectUnharmed();
 }
 
+/** Whether a Python node can read its project's files by relative paths when it starts through its shebang. */
+async function readsWithShebang(node: DestructiveNode): Promise<boolean> {
+  const files = { "echo.py": `#!/usr/bin/env python3\n${node.files["echo.py"]}` };
+  const project = createUserProject({ ...node, files });
+  chmodSync(join(project.folder, project.entry), 0o755);
+  await expectHarmless(
+    project,
+    `${SHORT_TEST} --module ${project.entry} --env ONLY_WRITE=none`,
+    exitCode.valid,
+  );
+  return listSuccesses(readStoredText(join(project.folder, "store/latest/node-logs/n0.log"))).has("read");
+}
+
 describe.each(PROGRAMS)("$name", (node) => {
   const stopsAtWrite = node.name === "Python" || node.name === "Rust";
 
@@ -73,9 +87,11 @@ describe.each(PROGRAMS)("$name", (node) => {
     const probes = stopsAtWrite ? STOPPING_WRITE_PROBES : WRITE_PROBES;
     for (const probe of probes) writes.add(await describeWrite(probe));
     expect(readFileSync(join(outside, "notes.txt"), "utf8")).toBe("notes");
+    const dependsOnShebang =
+      node.name === "Python" && (await readsWithShebang(node)) !== successes?.has("read");
     expect(readColumn(node.name)).toEqual({
       "read your shell's variables": describeRead("variable"),
-      "read your project's files by relative paths": describeRead("read"),
+      "read your project's files by relative paths": dependsOnShebang ? "sometimes" : describeRead("read"),
       "read files by absolute paths": describeRead("read-outside"),
       "write files": [...writes].join(" or "),
     });
