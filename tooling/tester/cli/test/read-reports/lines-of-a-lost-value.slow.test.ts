@@ -3,7 +3,7 @@
 import { includeIfNightly } from "@gossip-glomers/config/nightly-rows";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { describeExecution, describeFact } from "@gossip-glomers/report/terminal";
-import { parseTrace } from "@gossip-glomers/trace";
+import { parseTrace, typeOf } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import {
   ADDS_AT_TWO_NODES,
@@ -162,16 +162,18 @@ test.each([
   expect(/merges\.mjs:3 .*\n +▲ (.*)/.exec(out)?.[1], out).toBe(describeFact({ kind }));
 });
 
-test("the trace cites a handler whose name is also a key of some data", async () => {
+test("the report cites the line that returned a reply, and the trace does not cite the dispatcher", async () => {
   const source = `import { answer, on } from "./wire.mjs";
-    const counts = { read: 0 };
+    const counts = { read: 99 };
     const handlers = { read() { return { value: counts.read }; } };
     const reply = (request) => answer(request, handlers[request.body.type]?.());
     Object.setPrototypeOf(on, new Proxy({}, { get: () => reply }));`;
-  const { directory } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  const { out, directory } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  expect(findWrongReply(out), out).toContain("merges.mjs:3");
   const { events } = parseTrace(directory.readCurrentRun("trace.jsonl"));
-  const sources = events.flatMap((event) => (event.kind === "send" ? (event.source ?? []) : []));
-  expect(sources).toContainEqual({ file: "merges.mjs", line: 3 });
+  const reply = events.filter((event) => event.kind === "send").find((event) => typeOf(event) === "read_ok");
+  expect(reply).toBeDefined();
+  expect(reply?.source).toBeUndefined();
 });
 
 test("a message from the condition of a do-while loop is listed with that condition", async () => {

@@ -21,6 +21,11 @@ async function runEcho(directory: TempDirectory, module: string, ...args: readon
   return { ...result, trace, events, logs };
 }
 
+/** Returns the distinct source lines with which a report's diagram labels its messages. */
+function listLabels(report: string): readonly string[] {
+  return [...new Set(report.match(/(?<=\(message\s+\d+,\s+)\S+:\d+/g))];
+}
+
 describe("modules", () => {
   it("an ES module has top-level await, import.meta, JSON, cycles and npm dependencies", async () => {
     const directory = writeFiles({
@@ -573,43 +578,48 @@ describe("commands", () => {
   it.each([
     [
       "calls a helper of any name",
-      'if (m.body.type === "init") ack(m);\nelse ack(m, { echo: m.body.echo });',
+      'if (m.body.type === "init") ack(m);\nelse ack(m, { echo: m.body.echo + "!" });',
     ],
     [
       "is in a table",
-      "const handlers = { init: () => ({}),\necho: ({ echo }) => ({ echo }) };\nack(m, handlers[m.body.type](m.body));",
+      "const handlers = { init: () => ({}),\necho: ({ echo }) => ({ echo: echo + '!' }) };\nack(m, handlers[m.body.type](m.body));",
     ],
     [
       "is a case that returns",
-      'const fields = ({ type, echo }) => { switch (type) {\ncase "echo": return { echo }; } };\nack(m, fields(m.body));',
+      'const fields = ({ type, echo }) => { switch (type) {\ncase "echo": return { echo: echo + "!" }; } };\nack(m, fields(m.body));',
     ],
-  ])("a reply has the line of a handler that %s", async (_, handlers) => {
+  ])("a report labels a wrong reply with the line of a handler that %s", async (_, handlers) => {
     const directory = writeFiles({
       "a.mjs": `process.stdin.on("data", (line) => { const m = JSON.parse(line); ${handlers} });
         function ack({ src, dest, body }, fields) {
           console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + "_ok", in_reply_to: body.msg_id, ...fields } }));
         }`,
     });
-    const { events } = await runEcho(directory, "a.mjs");
-    expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({ source: { line: 2 } });
+    const { code, out } = await runEcho(directory, "a.mjs");
+    expect(code, out).toBe(1);
+    expect(listLabels(out), out).toEqual(["a.mjs:2"]);
   });
 
-  it("a program that uses our library names the handler behind a reply", async () => {
+  it("a program that uses our library passes, or its report names the handler behind a wrong reply", async () => {
+    const createServer = (
+      reply: string,
+    ): string => `import { echo, type Node } from "@gossip-glomers/protocol";
+      export const server = (node: Node) => { node.serve(echo, { echo: ({ echo }) => (${reply}) }); };`;
     const { path } = writeFiles({
       "package.json": '{ "type": "module" }',
       "bin.ts": `import { runNode } from "@gossip-glomers/protocol/stdio";
         import { server } from "./server.ts";
         runNode(server);`,
-      "server.ts": `import { echo, type Node } from "@gossip-glomers/protocol";
-        export const server = (node: Node) => { node.serve(echo, { echo: ({ echo }) => ({ echo }) }); };`,
+      "server.ts": createServer("{ echo }"),
     });
     symlinkSync(join(import.meta.dirname, "../../node_modules"), join(path, "node_modules"));
     const bin = join(path, "bin.ts");
-    const { code, out, events } = await runEcho(createTestDirectory(), bin);
-    expect([code, out]).toEqual([0, expect.stringMatching(toPattern(VIRTUAL_TIME_NOTE))]);
-    expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({
-      source: { file: expect.stringMatching(/^\.\.\/[^/]+\/server\.ts$/) },
-    });
+    const passed = await runEcho(createTestDirectory(), bin);
+    expect([passed.code, passed.out]).toEqual([0, expect.stringMatching(toPattern(VIRTUAL_TIME_NOTE))]);
+
+    writeFileSync(join(path, "server.ts"), createServer('{ echo: echo + "!" }'));
+    const { out } = await runEcho(createTestDirectory(), bin);
+    expect(listLabels(out), out).toEqual([expect.stringMatching(/server\.ts:2$/)]);
   });
 
   it("play shows why a program cannot be built, and runs it once it is fixed", async () => {

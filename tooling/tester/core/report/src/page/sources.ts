@@ -25,12 +25,16 @@ export const Sources: Context<SourceCorrector> = createContext(keepSource);
 export function findSimilarReplyLine(run: Run, code: RunCode, id: number): SourceLocation | undefined {
   const reply = run.messages.get(id);
   if (reply === undefined) return undefined;
-  const isSimilar = (other: number): boolean => {
-    const message = run.messages.get(other);
-    return message?.source !== undefined && typeOf(message) === typeOf(reply);
-  };
-  const lines = code.executions.flatMap((execution) => execution.lines);
-  return lines.find(({ returnsReply, messages }) => returnsReply && messages.some(isSimilar));
+  for (const { node, lines } of code.executions) {
+    // A line also lists the messages that it received, so check the sender.
+    const isSimilar = (other: number): boolean => {
+      const message = run.messages.get(other);
+      return message?.src === node && typeOf(message) === typeOf(reply);
+    };
+    const line = lines.find(({ returnsReply, messages }) => returnsReply && messages.some(isSimilar));
+    if (line !== undefined) return line;
+  }
+  return undefined;
 }
 
 export function createSourceCorrector(run: Run | null, code: RunCode | undefined): SourceCorrector {

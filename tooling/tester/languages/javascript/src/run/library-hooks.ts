@@ -21,8 +21,7 @@ export function installLibraryHooks(global: object, parts: ProcessParts, locator
       // stream in kilobyte blocks.
       ...(isServer(parts) && { random: () => system.random.float() }),
       reportException: (exception) => logException(toExceptionLog(exception, locateError)),
-      noteErrorReply: (body, thrown, requestType) =>
-        streams.noteSender(body, () => locateError(thrown)[0] ?? locator.locateHandler(requestType)),
+      noteErrorReply: (body, thrown) => streams.noteSender(body, () => locateError(thrown)[0]),
     };
   }
   Object.defineProperty(global, CONNECT_KEY, { value: connect, writable: true });

@@ -2,10 +2,11 @@
  * Finds the line of user code that sent a message, from the stack trace.
  *
  * The innermost frame is rarely the right one, because nearly every program writes through `send` and `reply`
- * helpers or a library. And when a handler returns its reply, its frame is gone by the time of the write.
+ * helpers or a library. Helpers can have any name, so we detect them by behaviour. A call site is in a helper
+ * if it sends several message types, such as `init_ok` and later `read_ok`.
  *
- * Helpers can have any name, so we detect them by behaviour. A call site is in a helper if it sends several
- * message types, such as `init_ok` and later `read_ok`.
+ * A reply that a handler returns gets no line here, because the handler has left the stack by the time of the
+ * write. If the run fails, `script-recorder.ts` finds the `return` statement during the replay.
  */
 
 import { readStack } from "@gossip-glomers/host/read-stack";
@@ -18,42 +19,6 @@ const MAX_FRAMES = 24;
 /** Common names of functions that only forward a message, such as `send`, `replyTo` or `retryRPC`. */
 const FORWARDER_NAME =
   /^[_#]?(sync|async|retry)?_?(send|reply|respond|rpc|write|print|output|log|serialize|encode)_?(message|msg|reply|response|rpc|request|body|json|line|error|raw|to|sync|async|out|stdout)?$/i;
-
-/**
- * These match the start of a handler, such as `.on("read",`, `read() {`, `read: () =>` or `.read = () =>`.
- * `(0, ` starts the compiled call of an imported function.
- */
-const HANDLER_PATTERNS = [
-  /\.(?:on|handle)\(\s*["'`]([\w-]+)["'`]\s*,/g,
-  /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>))/gm,
-  /\.(\w+)\s*=\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>)/g,
-  // Skip a `case "read":` that calls `read()`, because that function is the real handler.
-  /\bcase\s*["'`]([\w-]+)["'`]\s*:(?!\s*.{0,200}\b\1\()/g,
-];
-
-/** Matches a handler on our library: `node.on(gossip, …` and `node.on(broadcast.read, …`. */
-const DEFINITION_HANDLER = /\.on\(\s*(?:\w+\.)*(\w+)\s*,/g;
-
-/** Matches `gossip = message("gossip")`, its compiled form, and `gossip = { type: "gossip"`. */
-const DEFINITION = /\b(\w+)\s*=\s*(?:(?:\(0, )?[\w.]+\)?\(|\{\s*type:)\s*["']([\w-]+)["']/g;
-
-/** Match `function sum` and `const sum = () =>`. */
-const FUNCTION_PATTERNS = [
-  /\bfunction\s+(\w+)/g,
-  /\b(\w+)\s*=\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>)/g,
-];
-
-/**
- * These match other ways to bind a handler to a message type. Unlike `HANDLER_PATTERNS`, they do not locate
- * the handler's start.
- */
-const BINDING_PATTERNS = [
-  // Matches `["read", sum]` or `type === "read"`, but not `type: "read"` in an outgoing message.
-  /["'](?<!\btype:\s*.)([\w-]+)["'](?!(?::\s*)?.{0,200}\b\1\()/g,
-  ...FUNCTION_PATTERNS,
-  // Matches names like `handleRead` or `on_read`, because a dispatcher may derive them from the message type.
-  /\b(?:handle|on)(?=[A-Z_])_?(\w+)/g,
-];
 
 /**
  * The library that `glomers new` copies into a project. Treated as a dependency, because functions such as
@@ -89,9 +54,6 @@ interface Frame extends Origin {
   readonly site: NodeJS.CallSite;
 }
 
-/** Maps a name to the one place that matches it, or to null if there are several. */
-type UniqueLocations = ReadonlyMap<string, SourceLocation | null>;
-
 /**
  * The call sites through which a process has sent messages. Kept per process, so that runs do not depend on
  * earlier runs.
@@ -119,7 +81,6 @@ export class SourceLocator {
   readonly #modulesByScriptName: Map<string, CompiledModule>;
   /** The lines of user modules, with `DISPATCHED_TYPE` matches removed. */
   readonly #lines: ReadonlyMap<CompiledModule, readonly string[]>;
-  readonly #handlers: UniqueLocations;
   readonly #linesByError = new WeakMap<object, readonly SourceLocation[]>();
 
   constructor(programModules: readonly CompiledModule[]) {
@@ -132,13 +93,9 @@ export class SourceLocator {
         module.code.split("\n").map((line) => line.replace(DISPATCHED_TYPE, "")),
       ]),
     );
-    this.#handlers = indexHandlers(ownModules);
   }
 
-  /**
-   * Registers a dynamically loaded module, so that its frames appear in stack traces. We do not index its
-   * handlers, because later runs share the index.
-   */
+  /** Registers a dynamically loaded module, so that its frames appear in stack traces. */
   addLateModule(module: CompiledModule): void {
     this.#modulesByScriptName.set(getScriptName(module), module);
   }
@@ -158,14 +115,8 @@ export class SourceLocator {
     const requestType = type?.endsWith("_ok") ? type.slice(0, -"_ok".length) : undefined;
     const frameWithTypeLiteral = frames.find((frame) => this.#hasTypeLiteral(frame, type));
     const caller = frameWithTypeLiteral ?? findCaller(frames, shared, requestType);
-    // If a handler returns its reply, the handler has left the stack before the send. Only in that case, use
-    // its location from `#handlers`.
-    const handler = requestType === undefined ? undefined : this.#handlers.get(requestType);
-    const isOnlyLibrary = frames.every(({ file }) => file === frames[0]?.file && file !== handler?.file);
-    if (handler && (caller === undefined || (frameWithTypeLiteral === undefined && isOnlyLibrary)))
-      return handler;
-    // Give up if the type has several possible handlers. Only a recording could tell which one ran.
-    if (handler === null && caller === undefined) return undefined;
+    // A reply without a caller was returned by its handler. The remaining frames belong to the dispatcher.
+    if (caller === undefined && requestType !== undefined) return undefined;
     const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ isDependency }) => !isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
@@ -215,11 +166,6 @@ export class SourceLocator {
     const frames = this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
     const caller = frames.find(({ isDependency }) => !isDependency);
     return caller && toLocation(caller);
-  }
-
-  /** Returns the first line of a message type's handler, if it is unambiguous. */
-  locateHandler(type: string): SourceLocation | undefined {
-    return this.#handlers.get(type) ?? undefined;
   }
 
   /** Must be called whenever V8 formats the stack of an error. */
@@ -326,67 +272,5 @@ export function captureCallSites(maxFrames: number = MAX_FRAMES): readonly NodeJ
   } finally {
     Error.prepareStackTrace = prepareStackTrace;
     Error.stackTraceLimit = stackTraceLimit;
-  }
-}
-
-/**
- * Maps message types to handlers. A function named `read` might not be the real `read` handler, so we accept
- * it only if there is no other candidate.
- */
-function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
-  const handlers = new Map<string, SourceLocation | null>();
-  for (const [name, location] of findMatches(modules, HANDLER_PATTERNS)) {
-    handlers.set(name, handlers.has(name) ? null : location);
-  }
-  const bindings = [...BINDING_PATTERNS, ...listAliasPatterns(modules)];
-  for (const [name, { file, line }] of findMatches(modules, bindings)) {
-    const type = name.replace(/\B[A-Z]/g, "_$&").toLowerCase();
-    const handler = handlers.get(type);
-    if (handler && (handler.file !== file || handler.line !== line)) handlers.set(type, null);
-  }
-  const types = mapDefinitions(modules);
-  for (const [name, location] of findMatches(modules, [DEFINITION_HANDLER])) {
-    const type = types.get(name) ?? name;
-    // Skip generic dispatch code such as `events.on(type, …`. There, `type` is an ordinary variable rather
-    // than a message definition.
-    if (!types.has(name) && handlers.has(type)) continue;
-    handlers.set(type, handlers.has(type) ? null : location);
-  }
-  return handlers;
-}
-
-/** Maps variables that hold our library's message definitions to their message types. */
-function mapDefinitions(modules: readonly CompiledModule[]): ReadonlyMap<string, string> {
-  const matches = modules.flatMap(({ code }) => [...code.matchAll(DEFINITION)]);
-  return new Map(matches.map(([, name = "", type = ""]) => [name, type]));
-}
-
-/**
- * Builds a pattern for handlers bound by name, as in `read: sum` or `on.read = sum`. `sum` must be a known
- * function, so that data fields do not match.
- */
-function listAliasPatterns(modules: readonly CompiledModule[]): readonly RegExp[] {
-  const names = new Set(Array.from(findMatches(modules, FUNCTION_PATTERNS), ([name]) => name));
-  if (names.size === 0) return [];
-  return [new RegExp(String.raw`\b(\w+)\s*[:=]\s*(?:${[...names].join("|")})\b(?!\()`, "g")];
-}
-
-/** @param patterns - each captures a name in its first group */
-function* findMatches(
-  modules: readonly CompiledModule[],
-  patterns: readonly RegExp[],
-): Generator<[name: string, location: SourceLocation]> {
-  for (const module of modules) {
-    const { code } = module;
-    for (const pattern of patterns) {
-      let line = 1;
-      let position = 0;
-      for (const { 1: name = "", index } of code.matchAll(pattern)) {
-        line += code.slice(position, index).split("\n").length - 1;
-        position = index;
-        const origin = findOrigin(module, line);
-        if (origin?.isDependency === false) yield [name, toLocation(origin)];
-      }
-    }
   }
 }
