@@ -15,10 +15,9 @@ export const LOOKUP: RegExp = /^get(OrInsert(Computed)?)?$/;
 /** The methods that pick or combine values. */
 const SELECTOR = /^(at|concat|filter|find\w*|flatMap|get|has|includes|indexOf|map|max|min|reduce|slice)$/;
 
-const LOGGING =
-  /^(console\.(error|warn|debug)|process\.stderr\.write|(\w+\.)*log(ger)?\.(debug|info|warn|error))\(/;
-
-const DISPATCH = /^(if|switch) ?\([\w.?]*\btype( ?===? ?["'][\w-]+["'])?\)/;
+/** Matches the dotted name of a function that logs, such as `console.error` or `node.log.info`. */
+const LOG_FUNCTION =
+  /^(console\.(error|warn|debug)|process\.stderr\.write|(\w+\.)*log(ger)?\.(debug|info|warn|error))$/;
 
 const JUMPS: readonly string[] = ["ReturnStatement", "ThrowStatement", "BreakStatement", "ContinueStatement"];
 
@@ -99,7 +98,6 @@ export function listDeclared(statement: AnyNode): string[] {
 /** @param statement - may be the expression that an arrow function returns */
 export function describeStatement(
   statement: AnyNode,
-  text: string,
   locals: Locals,
 ): Omit<Statement, "file" | "line" | "lastLine"> {
   const nodes = listNodes(listHead(statement));
@@ -110,12 +108,42 @@ export function describeStatement(
     return isLocal ? [] : (nameContainer(target, locals) ?? []);
   });
   return {
-    role: LOGGING.test(text) || DISPATCH.test(text) ? "minor" : "normal",
+    role: isLogging(statement) || isDispatch(statement) ? "minor" : "normal",
     action: chooseAction(statement, nodes),
     reads: [...new Set(reads)],
     writes,
     declares: listDeclared(statement),
   };
+}
+
+function isLogging(statement: AnyNode): boolean {
+  const call = statement.type === "ExpressionStatement" ? statement.expression : statement;
+  return call.type === "CallExpression" && LOG_FUNCTION.test(toDottedName(call.callee) ?? "");
+}
+
+/** Whether a statement branches on a message type, as in `switch (body.type)` or `if (type === "read")`. */
+function isDispatch(statement: AnyNode): boolean {
+  if (statement.type === "SwitchStatement") return isMessageType(statement.discriminant);
+  if (statement.type !== "IfStatement") return false;
+  const { test } = statement;
+  if (test.type !== "BinaryExpression") return isMessageType(test);
+  const isEquality = test.operator === "===" || test.operator === "==";
+  const isString = test.right.type === "Literal" && typeof test.right.value === "string";
+  return isEquality && isString && isMessageType(test.left);
+}
+
+function isMessageType(node: AnyNode): boolean {
+  return toDottedName(node)?.split(".").at(-1) === "type";
+}
+
+/** Returns `a.b.c` for a chain of named properties, and null for any other expression. */
+function toDottedName(node: AnyNode): string | null {
+  if (node.type === "Identifier") return node.name;
+  if (node.type === "ThisExpression") return "this";
+  if (node.type === "ChainExpression") return toDottedName(node.expression);
+  if (node.type !== "MemberExpression" || node.computed) return null;
+  const object = toDottedName(node.object);
+  return object === null ? null : `${object}.${getPropertyName(node)}`;
 }
 
 function nameState(node: AnyNode, locals: Locals): string | null {

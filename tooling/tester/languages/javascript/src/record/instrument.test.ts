@@ -91,6 +91,40 @@ it("shows no element whose index the statement has changed", () => {
   expect(lines.at(-1)?.values).toEqual([{ name: "i", text: "1" }]);
 });
 
+it.each([
+  ["m[name]", 'const m = {}; const name = "a";'],
+  ["log[logKey]", 'const log = {}; const logKey = "a";'],
+  ["offsets[msg.offsets]", 'const offsets = {}; const msg = { offsets: "a" };'],
+])("shows the entry %s, although the text of its key contains the object's name", (entry, setup) => {
+  const lines = recordLines(`${setup} ${entry} = 1;`);
+  expect(lines.at(-1)?.values).toEqual([{ name: entry, text: "1" }]);
+});
+
+it.each([
+  ["log", "const log = [];"],
+  ["state.log", "const state = { log: [] };"],
+])("shows all of %s after an append changes the key", (list, setup) => {
+  const lines = recordLines(`${setup} ${list}[${list}.length] = 1;`);
+  expect(lines.at(-1)?.values).toEqual([{ name: list, text: "[1]" }]);
+});
+
+it.each([
+  ['node.log.info("a");', "minor"],
+  ['node.log\n.info("a");', "minor"],
+  ["node.log.push(1);", "normal"],
+  ["switch (body.type) {}", "minor"],
+  ['if (body?.type === "read");', "minor"],
+  ['if (\nbody.type /* the request */ === "read"\n);', "minor"],
+  ['if (body.type !== "read");', "normal"],
+  ['if (body.subtype === "read");', "normal"],
+  ['if (body.type === "read" && body.key);', "normal"],
+])("only logging and dispatch are minor, whatever their layout: %j is %s", (statement, role) => {
+  const lines = recordLines(
+    `const body = {}, node = { log: Object.assign([], { info: String }) };\n${statement}`,
+  );
+  expect(lines[1]?.statement.role).toBe(role);
+});
+
 it("does not take a suspended generator for the caller of the next function", () => {
   const lines = recordLines("function* g() { yield 1; }\nconst f = (a) => a;\nf(g().next());");
   expect(lines.at(-1)?.call).toMatchObject({ name: "f", caller: { statement: { line: 3 } } });

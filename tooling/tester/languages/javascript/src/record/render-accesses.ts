@@ -18,7 +18,7 @@ export function renderPath(node: AnyNode): string | null {
   const key = node.computed ? renderPath(node.property) : JSON.stringify(getPropertyName(node));
   if (object === null || key === null) return null;
   // Skip keys that depend on the object, since `log[log.length] = record` changes its own key.
-  if (node.computed && key.includes(object)) return null;
+  if (node.computed && listNodes([node.property]).some((part) => renderPath(part) === object)) return null;
   if (node.property.type === "PrivateIdentifier") return `${object}.#${node.property.name}`;
   return `${HOOKS_GLOBAL}.peek(${object}, ${key})`;
 }
