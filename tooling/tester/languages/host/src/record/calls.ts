@@ -1,4 +1,9 @@
-/** Tracks a call of a user function while it runs, and decides where one tick of a background loop ends. */
+/**
+ * Tracks each call of a user function while it runs. `drafts.ts` defines the terms.
+ *
+ * A background loop runs for as long as the node does, but a listing should show only one iteration. So a call
+ * also tracks its *open-ended* loop, such as `while (true)`, and decides where one tick of that loop ends.
+ */
 import {
   type Draft,
   type DraftCall,
@@ -9,7 +14,7 @@ import {
 } from "./drafts.ts";
 
 /** The current iteration of a call's outermost open-ended loop, which may be a ticker or an event loop. */
-interface Turn {
+export interface Turn {
   readonly header: DraftLine;
   draft: Draft;
   /** The segment in which the turn began, or was woken with work. */
@@ -18,13 +23,15 @@ interface Turn {
   hasWork: boolean;
 }
 
-/** The headers of a loop's latest two passes, and the number of its passes that waited. */
+/** The progress of one loop in one call. See `surplus-passes.ts`. */
 export interface Passes {
+  /** The headers of the latest two passes, oldest first. */
   headers: readonly DraftLine[];
+  /** The number of passes that waited. */
   waitCount: number;
 }
 
-/** The calls that have an open-ended loop, and those that descend from one. */
+/** Maps a call's record back to the running call, if that call is in an open-ended loop or was made from one. */
 const callsInLoops = new WeakMap<DraftCall, RunningCall>();
 
 export class RunningCall {
@@ -42,7 +49,7 @@ export class RunningCall {
   /** Whether a caller on the same thread is in a turn. A loop in this call is then part of one tick. */
   #isInTick = false;
   /** The first line that used the node's state during setup. */
-  #firstUse: DraftLine | undefined;
+  #firstSetupAccess: DraftLine | undefined;
   /** The calling function, if it is in a turn or was itself called from one. */
   readonly #parent: RunningCall | undefined;
   readonly #hasWorkerAbove: boolean;
@@ -70,26 +77,40 @@ export class RunningCall {
     return this.#record;
   }
 
+  /** Records that the call has started `line`, and marks the line with its place in a background loop. */
   advance(line: DraftLine): void {
-    if (this.latest === undefined) this.#begin(line);
-    if (this.latest?.accesses !== undefined && this.latest.draft.isSetup) this.#firstUse ??= this.latest;
-    if (this.turn !== undefined && this.latest?.hasSent) this.turn.hasWork = true;
-    const { statement, draft, segment } = line;
+    const previous = this.latest;
+    if (previous === undefined) this.#begin(line);
+    // The previous line has finished, so its accesses and messages are now known.
+    if (previous?.accesses !== undefined && previous.draft.isSetup) this.#firstSetupAccess ??= previous;
+    if (this.turn !== undefined && previous?.hasSent) this.turn.hasWork = true;
     // A loop over a channel waits before its first turn, so `turns.ts` does not see that message wake it.
-    if (statement.isOverChannel && draft.message !== null && draft !== this.latest?.draft)
-      this.isWorker = true;
+    const isWokenByMessage = line.draft.message !== null && line.draft !== previous?.draft;
+    if (line.statement.isOverChannel && isWokenByMessage) this.isWorker = true;
+
     this.latest = line;
-    if (!this.#isInLoop(statement) || statement === this.turn?.header.statement) {
-      const beginsTurn = statement.openLoopEnd !== undefined && !this.#isInTick;
-      this.turn = beginsTurn ? { header: line, draft, segment, hasWork: false } : undefined;
-    }
-    if (this.turn !== undefined) this.turn.draft = draft;
+    this.#updateTurn(line);
     if (this.isInWorker) line.turn = this.isWorker ? this.turn?.header : this.caller?.turn;
     if (this.#isInTick || this.turn !== undefined) line.isInTick = true;
     if (this.turn !== undefined || this.#parent !== undefined) callsInLoops.set(this.#record, this);
   }
 
-  /** Returns this call, and the callers that stand at the lines that led to it, up to the outermost loop. */
+  /** Begins a turn at the header of an open-ended loop, and ends it when the call leaves that loop. */
+  #updateTurn(line: DraftLine): void {
+    const { statement, draft, segment } = line;
+    const { turn } = this;
+    if (turn !== undefined && this.#isInLoop(statement) && statement !== turn.header.statement) {
+      turn.draft = draft;
+      return;
+    }
+    const beginsTurn = statement.openLoopEnd !== undefined && !this.#isInTick;
+    this.turn = beginsTurn ? { header: line, draft, segment, hasWork: false } : undefined;
+  }
+
+  /**
+   * Returns the call stack from the outermost open-ended loop down to this call, or nothing if there is no such
+   * loop. The stack ends at a caller that has moved on, because that caller no longer waits for this call.
+   */
   listStackFromLoop(): RunningCall[] {
     const stack: RunningCall[] = [];
     let call: RunningCall | undefined = this;
@@ -114,18 +135,23 @@ export class RunningCall {
    */
   continuesWork(next: Statement | undefined, isWokenByTimer: boolean): boolean {
     const { latest } = this;
-    const iteration = this.turn?.header;
-    if (latest === undefined || (iteration !== undefined && next === iteration.statement)) return false;
+    const header = this.turn?.header;
+    if (latest === undefined) return false;
+    const beginsIteration = header !== undefined && next === header.statement;
+    if (beginsIteration) return false;
+    // A wait for a reply or a lock is always in the middle of some work.
     if (latest.hasSent || latest.statement.action === "lock") return true;
-    // Setup code may run a first tick directly. If the call has used state, its first wait is part of that work.
-    const isFirstTick = isWokenByTimer && this.#firstUse?.segment === latest.segment;
-    if (iteration === undefined) return !this.#servesNode || isFirstTick;
+
+    if (header === undefined) {
+      // Setup code may run a first tick directly. If the call has used state, its first wait is part of that work.
+      const isFirstTick = isWokenByTimer && this.#firstSetupAccess?.segment === latest.segment;
+      return !this.#servesNode || isFirstTick;
+    }
     if (!isWokenByTimer) return false;
-    // A loop sleeps either before or after its work. In both forms, one iteration starts only one tick.
+    // A loop sleeps either before or after its work. In both forms, one iteration must start only one tick.
     const { lines } = latest.draft;
-    return (
-      iteration.draft !== latest.draft || (lines[0] === iteration && lines.some(({ hasSent }) => hasSent))
-    );
+    const hasStartedTickAfterSleep = header.draft !== latest.draft;
+    return hasStartedTickAfterSleep || (lines[0] === header && lines.some(({ hasSent }) => hasSent));
   }
 
   #begin(line: DraftLine): void {

@@ -1,17 +1,16 @@
-/** Finds the write that erased a value, or lowered a count, in the state behind a message that lacks it. */
+/**
+ * Finds the write that lost data, when a message lacks a value or reports too low a total. There are three cases:
+ *
+ * - `erases`: a read lacks a value, and an assignment dropped it from the state that the read returned.
+ * - `removes`: another message, such as gossip, lacks the value, because a write removed it from a queue.
+ * - `lowers`: a read's total is wrong, and a merge decreased a count.
+ */
 import { isClient, isNode, typeOf } from "@gossip-glomers/trace";
 import { isWrite, observes } from "./accesses.ts";
-import {
-  type Access,
-  countCopies,
-  type Draft,
-  type DraftLine,
-  findEffect,
-  isTruncated,
-  type RunRecords,
-} from "./drafts.ts";
+import type { Access, Draft, DraftLine, RunRecords } from "./drafts.ts";
 import { hasInPayload } from "./interference/relevance.ts";
 import { type Origins, selectState } from "./origins.ts";
+import { countCopies, findEffect, findTextAfter, isTruncated } from "./printed-values.ts";
 
 /** Matches an entry of a printed map, in any of the languages: `"n1":2`, `n1: 2` or `"n1" => 2`. */
 const NUMBER_ENTRY = /([\w-]+)["']?(?::| =>) ?(-?\d+)(?![\w.])/g;
@@ -43,7 +42,7 @@ function label(write: DraftLine | undefined, damage: NonNullable<DraftLine["dama
 }
 
 /**
- * Finds the last write that removed a value from the very entry that was read, such as one peer's queue. Matches
+ * Finds the last write that removed a value from the entry that the sender read, such as one peer's queue. Matches
  * state by object and key, because a queue is often changed through a loop variable or a parameter.
  */
 function findRemoval(value: string, sender: DraftLine, readers: readonly DraftLine[]): DraftLine | undefined {
@@ -54,12 +53,14 @@ function findRemoval(value: string, sender: DraftLine, readers: readonly DraftLi
   return removals.sort(byOrder).findLast(({ accesses = [] }) => accesses.some(isObserved));
 }
 
-function removes({ before, values }: DraftLine, value: string): boolean {
-  const after = values.find(({ name }) => name === before?.name)?.text;
+function removes(line: DraftLine, value: string): boolean {
+  const { before } = line;
+  const after = findTextAfter(line);
   if (before === undefined || after === undefined || isTruncated(after)) return false;
   return countCopies(after, value) < countCopies(before.text, value);
 }
 
+/** Finds the last write that erased the missing value, unless a later write restored it. */
 function findErasure(
   readers: readonly DraftLine[],
   origins: Origins,
@@ -67,9 +68,9 @@ function findErasure(
 ): DraftLine | undefined {
   const stores = readers.flatMap((reader) => origins.listEarlierStores(reader)).sort(byOrder);
   const erasure = stores.findLast((store) => findEffect(store, run) === "erases");
-  const isBack = (store: DraftLine): boolean =>
+  const restoresValue = (store: DraftLine): boolean =>
     store.order > (erasure?.order ?? 0) && findEffect(store, run) === "keeps";
-  return stores.some(isBack) ? undefined : erasure;
+  return stores.some(restoresValue) ? undefined : erasure;
 }
 
 /**
@@ -98,14 +99,15 @@ function findDecrease(
     .at(-1);
 }
 
-/** A recording keeps only the printed form of a value, so this compares the numbers in that. */
-function lowersNumber({ before, values }: DraftLine): boolean {
-  const after = values.find(({ name }) => name === before?.name)?.text;
+/** Whether a write decreased a number, or any number in a map. Compares the printed values. */
+function lowersNumber(line: DraftLine): boolean {
+  const { before } = line;
+  const after = findTextAfter(line);
   if (before === undefined || after === undefined || after === before.text) return false;
   const numbers = parseNumbers(after);
   // An entry that is gone counts as zero, unless it may be in the hidden part of a long map.
-  const absent = isTruncated(after) ? Number.POSITIVE_INFINITY : 0;
-  return [...parseNumbers(before.text)].some(([key, number]) => (numbers.get(key) ?? absent) < number);
+  const absentNumber = isTruncated(after) ? Number.POSITIVE_INFINITY : 0;
+  return [...parseNumbers(before.text)].some(([key, number]) => (numbers.get(key) ?? absentNumber) < number);
 }
 
 /** Returns the numbers of a printed map by their keys. A plain number has the empty key. */

@@ -1,4 +1,15 @@
-/** Types for drafts (executions still being recorded), and for run-wide facts about their lines. */
+/**
+ * The data model of a recording, which the recorders of all languages share. This folder uses these terms:
+ *
+ * - An *execution* is one unit of a node's work: the handling of one message, or one *tick* of a timer or a
+ *   background loop. A `Draft` is an execution that is still being recorded.
+ * - A *visit* is one run of one statement, and is recorded as a `DraftLine`. Its `order` is a logical timestamp,
+ *   from a counter that all nodes share.
+ * - A *wakeup* is everything that a process runs after a timer fires or input arrives, until it is idle again.
+ * - A *segment* is a part of a wakeup in which one thread runs without waiting.
+ * - A *pass* is one iteration of any loop. A *turn* is one iteration of a worker loop (see `turns.ts`).
+ * - *Plumbing* is code that only reads, dispatches or forwards messages. Listings hide it.
+ */
 import type {
   Arrival,
   ExecutedLine,
@@ -11,7 +22,6 @@ import type {
   SourceLocation,
   Visit,
 } from "@gossip-glomers/trace";
-import { isSameText } from "@gossip-glomers/trace";
 
 /** Go numbers its main goroutine 1. Nearly every program reads stdin there. */
 export const MAIN_GOROUTINE = 1;
@@ -33,6 +43,7 @@ export interface Statement extends LineRange {
   readonly declares: readonly string[];
   /** If this starts an iteration of a loop that is not over a collection, the last line of that loop. */
   readonly openLoopEnd?: number;
+  /** Set if the statement is a loop that receives from a channel. */
   readonly isOverChannel?: boolean;
 }
 
@@ -54,6 +65,7 @@ export const ACCESS_KINDS = ["refer", "read", "assign", "clear", "change"] as co
 
 export type AccessKind = (typeof ACCESS_KINDS)[number];
 
+/** One read or write of the node's state. */
 export interface Access {
   readonly kind: AccessKind;
   /**
@@ -67,12 +79,14 @@ export interface Access {
 }
 
 /**
- * One visit of a statement. A run has up to millions, so their arrays grow by `concat`: the first `push` would
- * reserve room for 17 elements.
+ * One visit of a statement. `ExecutedLine` documents the fields that are copied to the stored execution.
+ *
+ * A run has up to millions of visits, so their arrays grow by `concat`: the first `push` would reserve room for
+ * 17 elements.
  */
 export interface DraftLine {
   readonly statement: Statement;
-  /** A worker's line that waits for work moves to the turn that it begins, and gets a new `order`. */
+  /** Changes, along with `order`, if the line waited for a worker's next job. See `ProcessLog.findTurn`. */
   draft: Draft;
   readonly thread: number;
   readonly call: DraftCall | undefined;
@@ -83,11 +97,12 @@ export interface DraftLine {
    * replaces this record.
    */
   readonly isSurplus: boolean;
-  /** True for a surplus line, until it is dropped with its pass or must stay with it. */
+  /** True for a surplus visit, until `surplus-visits.ts` has either dropped it or decided to keep it. */
   isReplaceable: boolean;
   /** Simulator time, like all times in a draft. Trace time differs, because it starts after setup. */
   readonly at: Nanoseconds;
   values: ExecutedLine["values"][number][];
+  /** The ids of the messages that the line sent, and of the replies to them. */
   messages: readonly number[];
   /**
    * Facts about this line. A failed type assertion is dropped later if `Tallies` shows that the same
@@ -112,6 +127,7 @@ export interface DraftLine {
   arrivals?: Arrival[];
   /** Set once the line continues after a wait. */
   resumption?: { order: number; readonly values: string[]; readonly messages: number[] };
+  /** The node state that the line read or wrote. */
   accesses?: readonly Access[];
   interference?: readonly InterferencePart[];
   printsText?: true;
@@ -122,18 +138,22 @@ export interface DraftLine {
   wokeAt?: Nanoseconds;
   isWaiting?: true;
   isPreempted?: true;
+  /** How this write lost data. See `damage.ts`. */
   damage?: "erases" | "removes" | "lowers";
   stopsResending?: true;
   origins?: readonly DraftLine[];
   lastWrites?: readonly DraftLine[];
   isFalse?: true;
   returnsReply?: boolean;
+  /** For a call of `json.Unmarshal` in Go, the target type and the JSON text. See `dropped-keys.ts`. */
   decoding?: { readonly shape: string; readonly input: string };
 }
 
+/** An execution that is still being recorded. `finish-draft.ts` converts it to an `Execution`. */
 export interface Draft {
   readonly node: string;
   readonly at: Nanoseconds;
+  /** The id of the message that is being handled. Null for a timer, and for start-up code. */
   readonly message: number | null;
   /** The type of `message`. */
   readonly type: string | null;
@@ -163,10 +183,17 @@ export interface Draft {
   readonly running: Set<number>;
 }
 
+/**
+ * The limit on recorded visits to one line in one execution. Past the limit, we keep only the latest visit
+ * and visits that send a message, with the rest of their pass. In a loop that waits, the limit applies to the
+ * number of passes, and then within each pass.
+ */
+export const MAX_VISITS_PER_LINE = 30;
+
 /** Bounds the cost of a deep recursion, or of a long chain of callbacks. */
 export const MAX_CALLERS = 32;
 
-/** Returns the lines whose calls led to `line`, innermost first, as far as they are in its execution. */
+/** Returns the call stack above `line`, innermost first. Stops at the first caller in another execution. */
 export function listCallers(line: DraftLine): DraftLine[] {
   const callers: DraftLine[] = [];
   let caller = line.call?.caller;
@@ -179,36 +206,6 @@ export function listCallers(line: DraftLine): DraftLine[] {
 
 export function toLineKey({ file, line }: SourceLocation): string {
   return `${file}:${line}`;
-}
-
-/**
- * Whether a write left its target unchanged. For example, gossip may repeat a merge long after the first
- * merge changed the state.
- */
-export function isIdle({ before, values }: DraftLine): boolean {
-  return values.some(({ name, text }) => name === before?.name && isSameText(text, before.text));
-}
-
-export function isTruncated(text: string): boolean {
-  return /…|\d entries/.test(text);
-}
-
-/**
- * Counts a value's copies in a printed collection. A plain number does not count, as it may match by chance.
- */
-export function countCopies(text: string, value: string): number {
-  if (!text.includes(value) || !/[[{]/.test(text)) return 0;
-  const elements = text.replace(/…\d+ more|\d+ entries/g, "").split(/[^\w.-]+/);
-  return elements.filter((element) => element === value).length;
-}
-
-export function holdsValue(text: string, value: string): boolean {
-  return countCopies(text, value) > 0;
-}
-
-export function holdsMissingValue({ values }: DraftLine, { value, isValueMissing }: RunRecords): boolean {
-  if (value === undefined || isValueMissing !== true) return false;
-  return values.some(({ text }) => text === value || holdsValue(text, value));
 }
 
 export function covers({ file, line, lastLine }: LineRange, location: SourceLocation): boolean {
@@ -253,7 +250,7 @@ export interface Stall extends BlockedLine {
   readonly hasEnded: boolean;
 }
 
-/** The state that the processes of a run share. */
+/** The recording of a whole run, which all its processes share. */
 export interface RunRecords {
   /** The ids of the messages that the failure explanation cites. */
   cited: ReadonlySet<number>;
@@ -271,8 +268,9 @@ export interface RunRecords {
   readonly helpers: Map<string, LineRange>;
   /** Individual statements that only forward messages. */
   readonly plumbing: Set<Statement>;
-  /** One copy of each recent printed value and step of a path, because most of them recur. */
+  /** Interns recent printed values and path steps, because most of them recur. */
   readonly texts: Map<string, string>;
+  /** The latest `order` that was assigned. Visits, accesses, sends and arrivals all advance it. */
   lineCount: number;
   now: () => Nanoseconds;
 }
@@ -280,52 +278,4 @@ export interface RunRecords {
 /** Creates a placeholder for a line that sent a message but has no recorded statement. */
 export function createSendStatement({ file, line }: SourceLocation): Statement {
   return { file, line, lastLine: line, role: "normal", action: "call", reads: [], writes: [], declares: [] };
-}
-
-/**
- * Whether one of the line's variables holds the failing key or value. Only lines that handle a `cited`
- * message count.
- */
-export function hasTopic({ draft, values }: DraftLine, { cited, value }: RunRecords): boolean {
-  if (value === undefined || draft.message === null || !cited.has(draft.message)) return false;
-  return values.some(({ text }) => text === value || text === `"${value}"`);
-}
-
-/**
- * Determines what an assignment did to the missing value. Returns "keeps" if the target may now contain the
- * value, and "erases" if the assignment removed the value.
- */
-export function findEffect(
-  store: DraftLine,
-  { value, isValueMissing }: RunRecords,
-): "keeps" | "erases" | undefined {
-  const { before, values } = store;
-  if (value === undefined || isValueMissing !== true) return undefined;
-  const after = values.find(({ name }) => name === before?.name)?.text;
-  if (before === undefined || after === undefined) return undefined;
-  if (holdsValue(after, value)) return "keeps";
-  // Long collections are truncated, so the value may be in the hidden part. Assume that it is, if the
-  // collection changed.
-  if (isTruncated(after)) return isSameText(after, before.text) ? undefined : "keeps";
-  // In `log := logs[key]; log[0] = 5; logs[key] = log`, the final store appears to change nothing. For such a
-  // write-back, compare with the value that was loaded earlier.
-  const isWriteBack = /[[{]/.test(after) && isSameText(after, before.text);
-  const earlierTexts = isWriteBack ? listLoadedTexts(store) : [before.text];
-  return earlierTexts.some((text) => holdsValue(text, value)) ? "erases" : undefined;
-}
-
-/**
- * Given a store such as `logs[key] = log`, finds the thread's earlier loads, such as `log := logs[key]`.
- * Returns the loaded values.
- */
-function listLoadedTexts({ draft, thread, order, statement: { writes } }: DraftLine): string[] {
-  const loads = draft.lines.filter(
-    (line) =>
-      line.order < order &&
-      line.thread === thread &&
-      (line.statement.action === "copy" || line.statement.action === "compute") &&
-      line.statement.writes.length === 0 &&
-      line.statement.reads.some((name) => writes.includes(name)),
-  );
-  return loads.flatMap(({ values }) => values.map(({ text }) => text));
 }

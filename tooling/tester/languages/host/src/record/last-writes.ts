@@ -25,7 +25,10 @@ export function labelLastWrites(run: RunRecords, relevance: Relevance): Draft[] 
   return writers;
 }
 
-/** A write that only adds to the value, as to a set or a sum, is no more to blame than the earlier ones. */
+/**
+ * Whether the write alone decided the value that was read. A write that only adds to a set or a sum did not, so it
+ * is no more to blame than the earlier writes.
+ */
 function determines(write: Access, read: Access): boolean {
   return contains(write, read) && !isRelative(write);
 }

@@ -1,7 +1,7 @@
 /**
  * Records what a program does in one run, and selects the executions that explain a failure.
  *
- * The original run is not recorded. If it fails, it is replayed with a recorder.
+ * The original run is not recorded. If it fails, it is replayed with a recorder. `drafts.ts` defines the terms.
  */
 import {
   type Execution,
@@ -31,7 +31,7 @@ import { labelLastWrites } from "./last-writes.ts";
 import { addNeighbours } from "./neighbours.ts";
 import { Origins } from "./origins.ts";
 import { ProcessLog } from "./process-log.ts";
-import { findStops, labelSettlingWrite } from "./resends.ts";
+import { findStops, labelConfirmation } from "./resends.ts";
 import { findLongStall, type Wait } from "./stalls.ts";
 import { labelUnreachedRegistration, type MissingHandler } from "./start-up.ts";
 import { labelSuspectTurn } from "./suspect-turns.ts";
@@ -55,17 +55,29 @@ export interface Delay extends Wait {
   readonly message: number;
 }
 
-interface Wanted {
+/** Says which executions a report needs. */
+export interface Selection {
+  /** Select the handlers and senders of these message ids. */
   readonly messages: ReadonlySet<number>;
+  /** Trace the values in these messages back to the lines that stored them. */
   readonly followed?: ReadonlySet<number>;
+  /** The ids of the wrong reply and its request. If set, look for an interference that explains them. */
   readonly wrong?: ReadonlySet<number> | undefined;
+  /** If set, only an interference on this node can explain the wrong reply. */
   readonly blamedNode?: string | undefined;
+  /** Also select the executions of these lines. */
   readonly visits: readonly Visit[];
+  /** Also select the line at which the node was blocked during this wait. */
   readonly wait?: Wait | undefined;
+  /** Also select the line at which the sender of a late message waited, while it held the value. */
   readonly delay?: Delay | undefined;
+  /** Also select the first line with which this node printed text to stdout. */
   readonly printer?: string | undefined;
+  /** The last message in which a node sent a lost value. If set, look for what stopped the resending. */
   readonly lastAttempt?: number | undefined;
+  /** If set, also select the first tick, from this time on, of the timer that sent `lastAttempt`. */
   readonly healedAt?: Nanoseconds | undefined;
+  /** If set, also select the last line that the node's start-up code reached. */
   readonly missingHandler?: MissingHandler | undefined;
 }
 
@@ -150,72 +162,100 @@ export class Recorder {
   }
 
   /**
-   * Returns the executions that:
+   * Returns the executions that a report needs, and labels their lines with what the analyses found. Call this
+   * once, after the run.
    *
-   * - handled, sent or awaited one of `messages`
-   * - ran a line in `visits`
-   * - crashed, stalled, delayed a value, or printed the first text to stdout
-   * - stopped the resending after `lastAttempt`, or could have resent it after `healedAt`
-   * - interfered with each other, in a way that is linked to the `wrong` messages
-   * - wrote the value that a `wrong` message returned
-   * - started a node, but were not seen at the line that registers its `missingHandler`
-   * - were the first to run an assertion that always fails
-   *
-   * For each message in `followed`, we also find which state the handler read before sending. We add the
-   * executions that wrote this state, and a sample of nearby executions.
+   * The executions that are directly involved in the failure are the *story*. If the report traces a value, the
+   * result also contains a sample of the executions around the story.
    */
-  select(wanted: Wanted): Execution[] {
-    const { messages, followed, wrong, blamedNode, visits, wait, lastAttempt } = wanted;
+  select(selection: Selection): Execution[] {
+    const { followed, wrong, blamedNode } = selection;
+    const run = this.#records;
     for (const log of this.#logs.values()) log.waits.endAll();
+    this.#attachVisits(selection.visits);
+
+    const selected = new Set(this.#markSymptoms(selection).map(({ draft }) => draft));
+    const origins = new Origins();
+    for (const draft of this.#listInvolved(selection.messages)) {
+      selected.add(draft);
+      for (const related of this.#findRelated(draft, selection, origins)) selected.add(related);
+    }
+    if (wrong !== undefined) {
+      for (const draft of labelInterference(run, wrong, blamedNode)) selected.add(draft);
+    }
+
+    const story = run.drafts.filter((draft) => selected.has(draft));
+    const suspects = wrong === undefined ? [] : this.#labelSuspects(story, wrong);
+    this.#endAtReply(story, wrong);
+    const sample = followed?.size ? addNeighbours(story, run.drafts) : selected;
+    return run.drafts
+      .filter((draft) => sample.has(draft) || suspects.includes(draft))
+      .map((draft) => ({ ...finishDraft(draft, run), at: this.#toTraceTime(draft.at) }));
+  }
+
+  #attachVisits(visits: readonly Visit[]): void {
     for (const visit of visits) {
       const line = this.#findLine(visit);
       if (line !== undefined) line.visits = line.visits.concat(visit);
     }
-    const failingLines = new Set<string>();
-    const selected = new Set(wait === undefined ? [] : this.#markStall(wait));
-    const startUp =
-      wanted.missingHandler && labelUnreachedRegistration(this.#records.drafts, wanted.missingHandler);
-    for (const line of [this.#markDelay(wanted.delay), this.#findPrint(wanted.printer), startUp]) {
-      if (line !== undefined) selected.add(line.draft);
-    }
-    const origins = new Origins();
-    for (const draft of this.#records.drafts) {
-      let isWanted = draft.crashedAt !== null || (draft.message !== null && messages.has(draft.message));
-      for (const line of draft.lines) {
-        isWanted ||= line.visits.length > 0 || line.messages.some((id) => messages.has(id));
-        if (draft.isSetup || listConstantFacts(line, this.#records).length === 0) continue;
-        const key = toLineKey(line.statement);
-        isWanted ||= !failingLines.has(key);
-        failingLines.add(key);
-      }
-      if (!isWanted || draft.lines.length === 0) continue;
-      selected.add(draft);
-      for (const stop of this.#markStops(draft, lastAttempt)) selected.add(stop.draft);
-      const nextTick = this.#findTickAfterHeal(draft, wanted);
-      if (nextTick !== undefined) selected.add(nextTick);
-      const sender = draft.lines.findLast((line) => line.messages.some((id) => followed?.has(id)));
-      if (sender === undefined) continue;
-      for (const origin of this.#follow(sender, origins)) selected.add(origin.draft);
-    }
-    const { drafts } = this.#records;
-    for (const draft of wrong === undefined ? [] : labelInterference(this.#records, wrong, blamedNode))
-      selected.add(draft);
-    const story = drafts.filter((draft) => selected.has(draft));
-    const goal = [...(wrong ?? [])].map((id) => this.#records.messages.get(id)?.src ?? "").find(isNode);
-    const suspects = [...new Set(wrong === undefined ? [] : story.map(({ siblings }) => siblings))].flatMap(
-      (siblings) => labelSuspectTurn(siblings, goal, this.#records),
-    );
-    const writers =
-      wrong === undefined ? [] : labelLastWrites(this.#records, new Relevance(this.#records, wrong));
-    this.#endAtReply(story, wrong);
-    const sample = followed?.size ? addNeighbours(story, drafts) : selected;
-    return drafts
-      .filter((draft) => sample.has(draft) || suspects.includes(draft) || writers.includes(draft))
-      .map((draft) => ({ ...finishDraft(draft, this.#records), at: this.#toTraceTime(draft.at) }));
+  }
+
+  /** Marks and returns the lines that stalled, failed to register a handler, delayed a value or printed text. */
+  #markSymptoms({ wait, missingHandler, delay, printer }: Selection): DraftLine[] {
+    const lines = [
+      wait && this.#markStall(wait),
+      missingHandler && labelUnreachedRegistration(this.#records.drafts, missingHandler),
+      this.#markDelay(delay),
+      this.#findPrint(printer),
+    ];
+    return lines.filter((line) => line !== undefined);
   }
 
   /**
-   * Drops what an execution ran after the wrong reply. That cannot have caused it, and may serve other
+   * Lists the executions that crashed, that handled, sent or awaited one of `messages`, that ran a requested
+   * visit, or that were the first to run a type assertion that always fails.
+   */
+  #listInvolved(messages: ReadonlySet<number>): Draft[] {
+    const involved: Draft[] = [];
+    const failingAssertions = new Set<string>();
+    for (const draft of this.#records.drafts) {
+      let isInvolved = draft.crashedAt !== null || (draft.message !== null && messages.has(draft.message));
+      for (const line of draft.lines) {
+        isInvolved ||= line.visits.length > 0 || line.messages.some((id) => messages.has(id));
+        if (draft.isSetup || listConstantFacts(line, this.#records).length === 0) continue;
+        const key = toLineKey(line.statement);
+        isInvolved ||= !failingAssertions.has(key);
+        failingAssertions.add(key);
+      }
+      if (isInvolved && draft.lines.length > 0) involved.push(draft);
+    }
+    return involved;
+  }
+
+  /**
+   * Finds the executions that explain what `draft` sent: those that stopped it from resending a value, the tick
+   * that could have resent it, and those that wrote the state behind a followed message.
+   */
+  #findRelated(draft: Draft, selection: Selection, origins: Origins): Draft[] {
+    const related = this.#markStops(draft, selection.lastAttempt).map((stop) => stop.draft);
+    const nextTick = this.#findTickAfterHeal(draft, selection);
+    if (nextTick !== undefined) related.push(nextTick);
+    const sender = draft.lines.findLast((line) => line.messages.some((id) => selection.followed?.has(id)));
+    if (sender === undefined) return related;
+    return [...related, ...this.#follow(sender, origins).map((origin) => origin.draft)];
+  }
+
+  /** Labels and returns the worker turns that may have lost the data, and the writes that the wrong reply read. */
+  #labelSuspects(story: readonly Draft[], wrong: ReadonlySet<number>): Draft[] {
+    const run = this.#records;
+    const replier = [...wrong].map((id) => run.messages.get(id)?.src ?? "").find(isNode);
+    const processes = new Set(story.map(({ siblings }) => siblings));
+    const turns = [...processes].flatMap((drafts) => labelSuspectTurn(drafts, replier, run));
+    return [...turns, ...labelLastWrites(run, new Relevance(run, wrong))];
+  }
+
+  /**
+   * Drops the lines that an execution ran after the wrong reply. They cannot have caused it, and may serve other
    * requests.
    */
   #endAtReply(story: readonly Draft[], wrong: ReadonlySet<number> | undefined): void {
@@ -229,13 +269,13 @@ export class Recorder {
     }
   }
 
-  /** If the node stalled during the wait, marks the stalled line and returns its execution. */
-  #markStall(wait: Wait): Draft[] {
+  /** If the node stalled during the wait, marks the stalled line and returns it. */
+  #markStall(wait: Wait): DraftLine | undefined {
     const stall = findLongStall(this.#records.stalls, this.#toClockTimes(wait));
-    if (stall === undefined) return [];
+    if (stall === undefined) return undefined;
     const { line, hasEnded } = stall.last;
     line.facts.push({ kind: "stalled", duration: stall.duration, ...(hasEnded && { hasEnded }) });
-    return [line.draft];
+    return line;
   }
 
   /** Notes the line at which the code that sent a late message spent most of the delay, and returns that line. */
@@ -246,11 +286,13 @@ export class Recorder {
     const sender = lines.find(({ messages }) => messages.includes(delay.message));
     if (sender === undefined) return undefined;
     // The value may have arrived during an earlier round of the same loop or timer.
-    const isSenders = ({ draft }: DraftLine): boolean =>
+    const isInSendersCode = ({ draft }: DraftLine): boolean =>
       draft === sender.draft || (draft.message === null && draft.counts.has(sender.statement));
     const ownWaits = waits.flatMap((wait) => {
-      const line = [wait.line, ...listCallers(wait.line)].find((each) => this.#isOwn(each));
-      return line !== undefined && (isSenders(line) || isSameLoop(line, sender)) ? { ...wait, line } : [];
+      const line = [wait.line, ...listCallers(wait.line)].find((each) => this.#isLogic(each));
+      return line !== undefined && (isInSendersCode(line) || isSameLoop(line, sender))
+        ? { ...wait, line }
+        : [];
     });
     const stall = findLongStall(ownWaits, this.#toClockTimes(delay));
     if (stall === undefined) return undefined;
@@ -260,7 +302,7 @@ export class Recorder {
     return line;
   }
 
-  /** The line may belong to no message's execution, because a node may print before it decodes its input. */
+  /** Searches all of the node's executions, because a node may print before it decodes its input. */
   #findPrint(node: string | undefined): DraftLine | undefined {
     const drafts = this.#records.drafts.filter((draft) => draft.node === node);
     return drafts.flatMap(({ lines }) => lines).find(({ printsText }) => printsText);
@@ -271,34 +313,34 @@ export class Recorder {
     const sender = lines.find(({ messages }) => messages.includes(lastAttempt));
     const lost = this.#records.messages.get(lastAttempt);
     if (sender === undefined || lost === undefined) return [];
-    const settling = labelSettlingWrite(sender, lost, this.#records);
-    const stops = settling
-      ? [settling.stop]
+    const confirmation = labelConfirmation(sender, lost, this.#records);
+    const stops = confirmation
+      ? [confirmation.write]
       : findStops(sender, this.#listLatestVisits(sender), this.#records);
     for (const stop of stops) stop.stopsResending = true;
-    return settling?.nextSend === undefined ? stops : [...stops, settling.nextSend];
+    return confirmation?.nextSend === undefined ? stops : [...stops, confirmation.nextSend];
   }
 
   /** If `draft` sent the last attempt, returns the first timer that ran any of its code after the heal. */
-  #findTickAfterHeal(draft: Draft, { lastAttempt = -1, healedAt }: Wanted): Draft | undefined {
+  #findTickAfterHeal(draft: Draft, { lastAttempt = -1, healedAt }: Selection): Draft | undefined {
     if (healedAt === undefined || !draft.lines.some(({ messages }) => messages.includes(lastAttempt)))
       return undefined;
     const ticks = draft.siblings.filter(
       ({ message, at }) => message === null && this.#toTraceTime(at) >= healedAt,
     );
     return ticks.find(({ lines }) =>
-      lines.some((line) => draft.counts.has(line.statement) && this.#isOwn(line)),
+      lines.some((line) => draft.counts.has(line.statement) && this.#isLogic(line)),
     );
   }
 
   /** Returns the latest visit of each non-plumbing statement up to the send. */
   #listLatestVisits(sender: DraftLine): DraftLine[] {
     const end = sender.sentAtOrder ?? sender.order;
-    const earlier = sender.draft.lines.filter((line) => line.order <= end && this.#isOwn(line));
+    const earlier = sender.draft.lines.filter((line) => line.order <= end && this.#isLogic(line));
     return [...new Map(earlier.map((line) => [line.statement, line])).values()];
   }
 
-  #isOwn(line: DraftLine): boolean {
+  #isLogic(line: DraftLine): boolean {
     return chooseRole(line, this.#records) !== "plumbing";
   }
 
@@ -309,7 +351,7 @@ export class Recorder {
   #follow(sender: DraftLine, origins: Origins): DraftLine[] {
     const latestVisits = this.#listLatestVisits(sender);
     for (const line of latestVisits)
-      line.origins = origins.find(line).filter((origin) => this.#isOwn(origin));
+      line.origins = origins.find(line).filter((origin) => this.#isLogic(origin));
     const damage = labelDamage(sender, latestVisits, origins, this.#records);
     return [...damage, ...latestVisits.flatMap((line) => line.origins ?? [])];
   }

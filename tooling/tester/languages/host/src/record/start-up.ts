@@ -11,12 +11,16 @@ export interface MissingHandler {
   readonly registrations: readonly SourceLocation[];
 }
 
-/** Notes the registration on the last start-up line before it, and returns that line. */
+/**
+ * Finds the last start-up line that precedes the registration, adds a fact to it, and returns it.
+ * Returns undefined if the registration ran.
+ */
 export function labelUnreachedRegistration(
   drafts: readonly Draft[],
   { node, registrations }: MissingHandler,
 ): DraftLine | undefined {
   const [registration] = registrations;
+  // Use the executions of the node's process that crashed.
   const process = drafts.find((draft) => draft.node === node && draft.crashedAt !== null)?.siblings ?? [];
   const statements = new Set(process.flatMap(({ counts }) => [...counts.keys()]));
   const hasRun = (location: SourceLocation) => statements.values().some((each) => covers(each, location));
@@ -24,14 +28,15 @@ export function labelUnreachedRegistration(
 
   const startUp = process.find(({ lines }) => lines.length > 0);
   if (startUp?.message !== null) return undefined;
+  // Each thread's last line, and its callers, show how far the start-up code got.
   const lastByThread = new Map(startUp.lines.map((line) => [line.thread, line]));
   const stacks = [...lastByThread.values()].map((line) => [line, ...listCallers(line)]);
-  const above = stacks
+  const linesAbove = stacks
     .flat()
     .filter(({ statement }) => statement.file === registration.file && statement.line < registration.line)
     .sort((a, b) => a.statement.line - b.statement.line);
   // If the registration is in another function or file, use the outermost call of the main thread.
-  const line = above.at(-1) ?? stacks[0]?.at(-1);
+  const line = linesAbove.at(-1) ?? stacks[0]?.at(-1);
   line?.facts.push({ kind: "precedes-registration", ...registration });
   return line;
 }

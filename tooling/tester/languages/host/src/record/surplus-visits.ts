@@ -1,15 +1,19 @@
 /**
- * Limits a loop that does not wait. This code may run millions of times for one message, so it edits the list of
- * lines in place, and creates no closures.
+ * Limits the recording of a loop that does not wait. A visit beyond `MAX_VISITS_PER_LINE` is *surplus*, and the
+ * statement's next visit replaces it. `surplus-passes.ts` limits the loops that wait.
+ *
+ * This code may run millions of times for one message, so it edits the list of lines in place, and creates no
+ * closures.
  */
 import { hasKey, isWrite } from "./accesses.ts";
 import type { RunningCall } from "./calls.ts";
-import { type DraftLine, hasTopic, type RunRecords } from "./drafts.ts";
+import type { DraftLine, RunRecords } from "./drafts.ts";
+import { holdsFailingValue } from "./printed-values.ts";
 
 /**
  * Keeps only the latest visit once a line exceeds its limit. The latest matters most, because a
- * loop panics, blocks or returns in its last iteration. A loop's header decides for its whole pass, because a
- * line that outlived its header would seem to belong to an earlier pass.
+ * loop panics, blocks or returns in its last iteration. A loop header is kept or dropped together with its pass.
+ * Otherwise the remaining lines would seem to belong to an earlier pass.
  */
 export function replaceSurplusVisit(line: DraftLine, call: RunningCall | undefined, run: RunRecords): void {
   const { draft, thread, statement } = line;
@@ -28,6 +32,7 @@ export function replaceSurplusVisit(line: DraftLine, call: RunningCall | undefin
   }
   // If the loop has started again, the lines in between are not part of the pass.
   const isNextPass = statement.action === "pass" && call?.passes?.get(statement)?.headers[0] === previous;
+  // Remove the previous pass, or else only the previous visit, by compacting the list.
   let keptCount = start;
   for (let index = start; index < lines.length; index++) {
     const each = lines[index] ?? line;
@@ -53,12 +58,13 @@ function swapLatest(line: DraftLine): DraftLine | undefined {
   return previous?.isReplaceable ? previous : undefined;
 }
 
+/** Whether any line in the range is within its limit, sent a message, or involves the failing key or value. */
 function mustKeep(lines: readonly DraftLine[], start: number, end: number, run: RunRecords): boolean {
   for (let index = start; index < end; index++) {
     const line = lines[index];
     if (line === undefined) continue;
     if (!line.isSurplus || line.messages.length > 0) return true;
-    if (hasTopic(line, run) || writesMissingValue(line, run)) return true;
+    if (holdsFailingValue(line, run) || writesMissingValue(line, run)) return true;
   }
   return false;
 }

@@ -1,104 +1,93 @@
 /**
- * Keeps each iteration of a waiting loop in one execution. A *worker* is a loop that messages feed, through a
- * queue, a channel or a mailbox, and a *turn* is one of its iterations. A turn that a single message wakes
- * belongs to that message's execution. Any other turn is an execution of its own, as a timer's tick is.
+ * Assigns each iteration of a worker loop to one execution.
+ *
+ * A *worker* is a loop that gets its work from message handlers, through a queue, a channel or a mailbox. A *turn*
+ * is one of its iterations. We cannot see the queue, so we infer the source of a turn's work from its timing:
+ *
+ * - If a single message wakes an idle worker, the turn belongs to that message's execution.
+ * - Any other turn is a new execution, as a timer's tick is.
+ * - A turn that has started its work stays in its execution, even if it waits again.
  */
-import type { RunningCall } from "./calls.ts";
-import {
-  type Draft,
-  type DraftLine,
-  holdsMissingValue,
-  listCallers,
-  type RunRecords,
-  type Statement,
-} from "./drafts.ts";
+import type { RunningCall, Turn } from "./calls.ts";
+import type { Draft, Statement } from "./drafts.ts";
 
-/** Why a call is running now. */
+/** An idle worker has run at most its loop's header, and the statement that waits for work. */
+const MAX_IDLE_LINES = 2;
+
+/** Describes why a call is running now. "Waited" means that the current wakeup began after the event. */
 interface Wakeup {
-  /** Whether time has passed or input has arrived since the call's latest line. */
+  /** Whether the call has waited since its latest line. */
   readonly hasWaited: boolean;
-  /** Whether the same is true of the current turn, since it took up its work. */
+  /** Whether the current turn has waited since it started its work. */
   readonly hasTurnWaited: boolean;
-  /** Whether the same is true of the turn's first line. If not, the turn's work was already in the queue. */
+  /** Whether the turn has waited since its loop header. If not, the turn's work was already in the queue. */
   readonly hasHeaderWaited: boolean;
   /** Whether `cause` may be only one of several messages that have given the loop work. */
   readonly mayHaveBacklog: boolean;
   /** The execution of the message that is being handled, or undefined if a timer fired. */
   readonly cause: Draft | undefined;
+  /** Whether that message is a reply to one of the node's requests. */
   readonly isReply: boolean;
 }
 
+/** The execution that runs a worker's next statement. */
+type Placement = "waking message" | "new execution" | "same execution";
+
+/** How far the current turn has progressed. */
+interface TurnState {
+  /** Whether the next statement is the loop's header, and so begins another turn. */
+  readonly isEnding: boolean;
+  /** Whether the turn's execution began with the loop's header, rather than with a message handler. */
+  readonly hasOwnExecution: boolean;
+  /** Whether the call is waiting for a reply or a lock, rather than for work. */
+  readonly isBlocked: boolean;
+  /** Whether the turn has started its work. */
+  readonly isBusy: boolean;
+}
+
 /**
- * Decides where the next statement of `call` belongs, if `loop` is a worker or now turns out to be one.
+ * Decides which execution runs the next statement of `call`, if `loop` is a worker or now turns out to be one.
  *
  * @param loop - `call` itself, or a caller that waits for it
- * @returns "cause" for the execution of the waking message, "own" for a new execution, "same" for the turn's
- * execution, or undefined to leave the choice to the rules for other code
+ * @returns undefined if the rules for ordinary code apply
  */
 export function placeInTurn(
   call: RunningCall,
   loop: RunningCall,
   statement: Statement,
   { hasWaited, hasTurnWaited, hasHeaderWaited, mayHaveBacklog, cause, isReply }: Wakeup,
-): "cause" | "own" | "same" | undefined {
+): Placement | undefined {
   const { turn } = loop;
   if (turn === undefined) return undefined;
-  const isNewTurn = call === loop && statement === turn.header.statement;
-  const isOwn = turn.draft.lines[0] === turn.header;
-  const isBlocked = call.latest?.hasSent === true || call.latest?.statement.action === "lock";
-  // An idle worker has run only its loop's header, and the statement that waits for work.
-  const hasWork = turn.hasWork || turn.header.statement.isOverChannel || turn.header.values.length > 0;
-  const isBusy = hasWork || (isOwn && turn.draft.lines.length > 2);
-  // A function that the loop calls may have an event loop of its own, so a new request can wake it
-  // even while the turn is busy.
-  const isIdle = isNewTurn || (!isBlocked && (!isBusy || (call !== loop && !isReply && !isOwn)));
-  const isWoken = hasWaited && !mayHaveBacklog && cause !== undefined && cause !== turn.draft;
-  if (isWoken && isIdle && (loop.isWorker || !isReply)) return "cause";
+  const { isEnding, hasOwnExecution, isBlocked, isBusy } = describeTurn(turn, call, loop, statement);
+
+  // A function that the loop calls may contain an event loop, so a new request can wake it even in a busy turn.
+  const mayHaveInnerLoop = call !== loop && !isReply && !hasOwnExecution;
+  const acceptsWork = isEnding || (!isBlocked && (!isBusy || mayHaveInnerLoop));
+  const isWokenByOneMessage = hasWaited && !mayHaveBacklog && cause !== undefined && cause !== turn.draft;
+  // A reply also wakes an ordinary retry loop, so it counts only for a loop that is known to be a worker.
+  if (isWokenByOneMessage && acceptsWork && (loop.isWorker || !isReply)) return "waking message";
   if (!loop.isWorker) return undefined;
-  const isInBacklog = mayHaveBacklog || (isOwn && !hasHeaderWaited);
-  if (isNewTurn) return hasTurnWaited || isInBacklog ? "own" : undefined;
-  if (isBusy || isBlocked || (isOwn && !hasWaited)) return "same";
-  return hasWaited ? "own" : undefined;
+
+  if (isEnding) {
+    const isDrainingQueue = mayHaveBacklog || (hasOwnExecution && !hasHeaderWaited);
+    return hasTurnWaited || isDrainingQueue ? "new execution" : undefined;
+  }
+  if (isBusy || isBlocked) return "same execution";
+  // The worker is idle. If it has waited, a timer or a backlog has now given it work.
+  if (hasWaited) return "new execution";
+  return hasOwnExecution ? "same execution" : undefined;
 }
 
-/**
- * Drops the first of two finished passes of a loop, with the calls that it made. Keeps a pass that the report
- * cites, and the last one that held the missing value.
- */
-export function dropPass(headers: readonly DraftLine[], run: RunRecords): void {
-  const [header, next] = headers;
-  if (header === undefined || next?.draft !== header.draft) return;
-  const { draft } = header;
-  const start = draft.lines.lastIndexOf(header);
-  if (start === -1) return;
-  const recent = draft.lines.splice(start);
-  const pass: DraftLine[] = [];
-  const later: DraftLine[] = [];
-  for (const line of recent) {
-    const inLoop =
-      line.call === header.call ? line : listCallers(line).find(({ call }) => call === header.call);
-    if (inLoop !== undefined && inLoop.order >= header.order)
-      (inLoop.order < next.order ? pass : later).push(line);
-  }
-  const holds = (line: DraftLine): boolean => holdsMissingValue(line, run);
-  const isCited = pass.some(({ messages }) => messages.some((id) => run.cited.has(id)));
-  const dropped = new Set(isCited || (pass.some(holds) && !later.some(holds)) ? [] : pass);
-  for (const line of recent) {
-    if (!dropped.has(line)) draft.lines.push(line);
-    else draft.omittedLineCount += 1;
-  }
-}
-
-/**
- * Counts a pass that waited, and returns the loop's total in its execution. A handler may run one retry loop per
- * peer, and the recording would grow with the cluster if each had a limit of its own. Loops that began later may
- * be nested in this one, so their totals start again.
- */
-export function countSharedPass({ draft, statement }: DraftLine): number {
-  draft.passCounts ??= new Map();
-  const statements = [...draft.counts.keys()];
-  for (const later of statements.slice(statements.indexOf(statement) + 1)) draft.passCounts.delete(later);
-  const count = (draft.passCounts.get(statement) ?? 0) + 1;
-  draft.passCounts.set(statement, count);
-  return count;
+function describeTurn(turn: Turn, call: RunningCall, loop: RunningCall, next: Statement): TurnState {
+  const { header, draft } = turn;
+  const hasOwnExecution = draft.lines[0] === header;
+  // A header such as `for job := range jobs` receives the work itself.
+  const hasWork = turn.hasWork || header.statement.isOverChannel === true || header.values.length > 0;
+  return {
+    isEnding: call === loop && next === header.statement,
+    hasOwnExecution,
+    isBlocked: call.latest?.hasSent === true || call.latest?.statement.action === "lock",
+    isBusy: hasWork || (hasOwnExecution && draft.lines.length > MAX_IDLE_LINES),
+  };
 }

@@ -1,7 +1,11 @@
-/** Tells from the recorded values and messages what an access did, and where its result went. */
+/**
+ * Infers what an access did, and where its result went. The recording does not track data flow, so these functions
+ * are heuristics that compare printed values, call stacks and message bodies.
+ */
 import { isNode } from "@gossip-glomers/trace";
 import { contains, isWrite } from "../accesses.ts";
-import { type Access, type DraftLine, isIdle, isTruncated, listCallers, type RunRecords } from "../drafts.ts";
+import { type Access, type DraftLine, listCallers, type RunRecords } from "../drafts.ts";
+import { isNoOpWrite, isTruncated } from "../printed-values.ts";
 import { listWaitingLines, type Overlap } from "./overlaps.ts";
 import { hasInPayload } from "./relevance.ts";
 
@@ -13,21 +17,22 @@ export function isRelative(write: Access): boolean {
   );
 }
 
-/** Long collections are truncated, so equal texts prove nothing about them. */
+/** Whether a write certainly changed nothing. Equal texts prove nothing about a truncated collection. */
 export function isUnchanged(line: DraftLine): boolean {
-  return isIdle(line) && !isTruncated(line.before?.text ?? "");
+  return isNoOpWrite(line) && !isTruncated(line.before?.text ?? "");
 }
 
 export function isCondition({ statement: { action } }: DraftLine): boolean {
   return action === "guard" || action === "branch" || action === "check";
 }
 
+/** Whether a condition skipped code: either a branch was not taken, or a guard returned early. */
 export function skipsCode({ statement: { action }, isFalse }: DraftLine): boolean {
   return isFalse ? action === "branch" : action === "guard";
 }
 
 /** Returns the access's line, and the lines that its execution ran from there until its next wait. */
-export function listRest({ line, order, segment }: Access): DraftLine[] {
+export function listLinesUntilWait({ line, order, segment }: Access): DraftLine[] {
   return [line, ...line.draft.lines.filter((each) => each.segment === segment && each.order > order)];
 }
 
@@ -52,14 +57,17 @@ export function listExchanged(overlap: Overlap, { messages }: RunRecords): numbe
   return peers.length === 0 ? all : all.filter((id) => peers.includes(findPeer(id)));
 }
 
-/** Finds the line that stored the result of a read in other state, as in `acked = log.length`. */
+/**
+ * Finds the line that stored the result of a read in other state, as in `acked = log.length`. That may be the
+ * reading line, its caller, a function that either of them called, or a later line that shows the same value.
+ */
 export function findStoreOfResult(read: Access): DraftLine | undefined {
   const readers = [read.line, ...listCallers(read.line).slice(0, 1)];
   const results = readers.flatMap(({ values }) => values.map(({ text }) => text));
-  return [...readers, ...listRest(read)].find((line) => {
+  return [...readers, ...listLinesUntilWait(read)].find((line) => {
     const writes = (line.accesses ?? []).filter((access) => isWrite(access) && access.order > read.order);
-    if (writes.length === 0 || writes.some((write) => contains(write, read)) || isUnchanged(line))
-      return false;
+    const writesOtherState = writes.length > 0 && !writes.some((write) => contains(write, read));
+    if (!writesOtherState || isUnchanged(line)) return false;
     const isCalled = line.call !== read.line.call && readers.some((reader) => reader === line.call?.caller);
     return readers.includes(line) || isCalled || line.values.some(({ text }) => results.includes(text));
   });
@@ -79,14 +87,18 @@ export function isInReply({ line, order }: Access, { messages }: RunRecords): bo
   const reply = messages.get(sender?.messages.at(-1) ?? -1);
   if (sender === undefined || reply?.dest !== messages.get(draft.message ?? -1)?.src) return false;
   if (sender === line) return true;
+  // Such a read was for an update or a decision, and not for the reply.
   if (accesses.some(isWrite) || listCallers(line).some(isCondition)) return false;
-  // JavaScript records no value for a `return`.
+  // JavaScript records no value for a `return`, so there it is enough that the sender called this line.
   return values.length === 0
     ? listCallers(line).includes(sender)
     : values.some(({ text }) => hasInPayload(reply, text));
 }
 
-/** A getter is not to blame for when it is called, so returns its caller. */
+/**
+ * If `line` is the first real statement of a function, such as a getter, returns the nearest caller that is not.
+ * A getter only reads the state, and its caller decides when.
+ */
 export function skipAccessors(line: DraftLine): DraftLine {
   const startsCall = ({ draft, call, order }: DraftLine): boolean =>
     !draft.lines.some(

@@ -9,6 +9,10 @@ import { type Access, type Draft, type DraftLine, listCallers, MAX_CALLERS } fro
 /** Each access is compared with this many earlier ones, so that the search takes linear time. */
 const MAX_COMPARED_ACCESSES = 12;
 
+/**
+ * In the order of time: the waiting execution makes the access `earlier`, another execution makes `other`, and the
+ * first one resumes and makes `later`.
+ */
 export interface Overlap {
   /** The waiting execution's last use of the state before `other`. */
   readonly earlier: Access | undefined;
@@ -40,7 +44,9 @@ export function* listOverlaps(
     const [start] = draft.lines;
     let ownIndex: AccessIndex | undefined;
     for (const later of own) {
+      // Skip the accesses before the execution first waited.
       if (start === undefined || later.segment === start.segment) continue;
+      // A write conflicts with any access, and a read only with a write. One of the two must be relevant.
       const indexes = [relevantWrites];
       if (isRelevant(draft)) indexes.push(allWrites);
       if (isWrite(later)) indexes.push(relevantReads);
@@ -90,16 +96,16 @@ function findInSameCall(accesses: readonly Access[], line: DraftLine): Access | 
 }
 
 /**
- * Returns the line at which the execution stood during the other's access. If that line waited for a function
- * that sent a request, the sending line follows it. Returns none if the line was not waiting, but running the
- * other's code.
+ * Returns the line at which the execution was waiting during the other's access. If that line had called a function
+ * that sent a request, also returns the sending line. Returns none if the line was not waiting, but had itself
+ * called the other execution's code.
  */
 export function listWaitingLines({ other, later }: Pick<Overlap, "other" | "later">): DraftLine[] {
   const started = later.line.draft.lines.filter(({ order }) => order < other.order);
   for (const line of [later.line, ...listCallers(later.line)]) {
     const waiting = line.order < other.order ? line : started.findLast(({ call }) => call === line.call);
     if (waiting === undefined) continue;
-    if (runsBeneath(other.line, waiting)) return [];
+    if (isCalledFrom(other.line, waiting)) return [];
     const sender = started.findLast(
       (each) => each.messages.length > 0 && listCallers(each).includes(waiting),
     );
@@ -108,8 +114,8 @@ export function listWaitingLines({ other, later }: Pick<Overlap, "other" | "late
   return [];
 }
 
-/** Unlike `listCallers`, follows calls into other executions, and not onto other threads. */
-function runsBeneath(line: DraftLine, outer: DraftLine): boolean {
+/** Whether `outer` is on the call stack of `line`. Unlike `listCallers`, crosses executions, but not threads. */
+function isCalledFrom(line: DraftLine, outer: DraftLine): boolean {
   let caller = line.call?.caller;
   for (let depth = 0; caller?.thread === line.thread && depth < MAX_CALLERS; depth++) {
     if (caller === outer) return true;
