@@ -77,6 +77,7 @@ export function listTargets(statement: AnyNode): AnyNode[] {
   return listNodes(listHead(statement)).flatMap((node) => findTarget(node) ?? []);
 }
 
+/** If the AST node itself writes, returns the expression that it assigns, deletes or mutates. */
 export function findTarget(node: AnyNode): AnyNode | null {
   if (node.type === "AssignmentExpression") return node.left;
   if (node.type === "UpdateExpression") return node.argument;
@@ -89,6 +90,7 @@ export function findTarget(node: AnyNode): AnyNode | null {
   return MUTATOR.test(method) ? object : null;
 }
 
+/** Returns the names of the variables that a statement declares. */
 export function listDeclared(statement: AnyNode): string[] {
   if (statement.type === "CatchClause") return listBoundNames(statement.param ?? null);
   const nodes = listNodes(listHead(statement));
@@ -146,6 +148,7 @@ function toDottedName(node: AnyNode): string | null {
   return object === null ? null : `${object}.${getPropertyName(node)}`;
 }
 
+/** Returns `total` for a non-local variable, `.total` for a property, and otherwise null. */
 function nameState(node: AnyNode, locals: Locals): string | null {
   if (node.type === "Identifier") return locals.has(node.name) ? null : node.name;
   return getPropertyName(node) === "" ? null : `.${getPropertyName(node)}`;
@@ -160,6 +163,7 @@ function nameContainer(node: AnyNode, locals: Locals): string | null {
     }
     case "MemberExpression": {
       const initial = node.object.type === "Identifier" ? locals.get(node.object.name) : null;
+      // An object that this function has just created is not node state.
       if (initial?.type === "ObjectExpression") return null;
       return nameState(node, locals) ?? nameContainer(node.object, locals);
     }

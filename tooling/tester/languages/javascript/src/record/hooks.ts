@@ -9,18 +9,21 @@ import { peek, printValue, UNKNOWN } from "./values.ts";
 export const HOOKS_GLOBAL = "$glomers";
 
 /** Returns the value of `HOOKS_GLOBAL`. Code that runs outside of any process is not recorded. */
-export function createHooks(getProcess: () => ScriptRecorder | undefined): object {
-  const topLevel = new Call(getProcess, FIRST_THREAD, new RunningCall("", undefined));
+export function createHooks(getRecorder: () => ScriptRecorder | undefined): object {
+  const topLevel = new Call(getRecorder, FIRST_THREAD, new RunningCall("", undefined));
   return { enter: topLevel.enter.bind(topLevel), peek, unknown: UNKNOWN };
 }
 
-/** One call of a user function. */
+/**
+ * One call of a user function. The instrumented code calls these methods. Those that wrap an expression return its
+ * value unchanged.
+ */
 class Call {
-  readonly #getProcess: () => ScriptRecorder | undefined;
+  readonly #getRecorder: () => ScriptRecorder | undefined;
   readonly #thread: number;
   readonly #call: RunningCall;
   /** The call that continues when this one returns or awaits. After an `await`, that is the event loop. */
-  #below: RunningCall | undefined;
+  #previous: RunningCall | undefined;
   /**
    * The record for the current statement. Captured values are added to it. Undefined if the statement is not
    * recorded.
@@ -28,11 +31,11 @@ class Call {
   #openLine: DraftLine | undefined;
   #isSuspended = false;
 
-  constructor(getProcess: () => ScriptRecorder | undefined, thread: number, call: RunningCall) {
-    this.#getProcess = getProcess;
+  constructor(getRecorder: () => ScriptRecorder | undefined, thread: number, call: RunningCall) {
+    this.#getRecorder = getRecorder;
     this.#thread = thread;
     this.#call = call;
-    this.#below = getProcess()?.running;
+    this.#previous = getRecorder()?.running;
   }
 
   /** The current line. A callback captures it when it is created. */
@@ -45,9 +48,9 @@ class Call {
    * @param site - the line that passed the function as a callback
    */
   enter(name: string, isAsync: boolean, parameters: readonly unknown[], site?: DraftLine): Call {
-    const process = this.#getProcess();
-    const thread = process?.noteCall(isAsync, parameters, this.site, site) ?? FIRST_THREAD;
-    return new Call(this.#getProcess, thread, new RunningCall(name, process?.findCaller(site)));
+    const recorder = this.#getRecorder();
+    const thread = recorder?.noteCall(isAsync, parameters, this.site, site) ?? FIRST_THREAD;
+    return new Call(this.#getRecorder, thread, new RunningCall(name, recorder?.findCaller(site)));
   }
 
   exit(): void {
@@ -60,7 +63,7 @@ class Call {
   line(description: string): void {
     // Resume here too, because an `await` that throws skips its own `resume` call.
     this.resume(undefined);
-    this.#openLine = this.#getProcess()?.addLine(description, this.#thread, this.#call);
+    this.#openLine = this.#getRecorder()?.addLine(description, this.#thread, this.#call);
   }
 
   /** Begins a statement that a compiler has added. Its values belong to no line. */
@@ -69,32 +72,35 @@ class Call {
     this.#openLine = undefined;
   }
 
+  /** Wraps the operand of an `await`. */
   suspend(awaited: unknown): unknown {
     this.#isSuspended = true;
-    this.#getProcess()?.noteAwait(this.#thread, this.#openLine);
+    this.#getRecorder()?.noteAwait(this.#thread, this.#openLine);
     this.#leaveStack();
     return awaited;
   }
 
+  /** Wraps an `await` expression. Does nothing unless the call is suspended. */
   resume(result: unknown): unknown {
     if (this.#isSuspended) {
-      this.#getProcess()?.noteAwait(this.#thread, undefined);
-      this.#getProcess()?.resume(this.#call);
+      this.#getRecorder()?.noteAwait(this.#thread, undefined);
+      this.#getRecorder()?.resume(this.#call);
     }
     this.#isSuspended = false;
     return result;
   }
 
-  /** A generator leaves the stack at a `yield`. */
+  /** Wraps the operand of a `yield`, at which a generator leaves the stack. */
   leave(yielded: unknown): unknown {
     this.#leaveStack();
     return yielded;
   }
 
+  /** Wraps a `yield` expression, after which the generator is back on the stack. */
   reenter(result: unknown): unknown {
-    const process = this.#getProcess();
-    this.#below = process?.running;
-    if (process !== undefined) process.running = this.#call;
+    const recorder = this.#getRecorder();
+    this.#previous = recorder?.running;
+    if (recorder !== undefined) recorder.running = this.#call;
     return result;
   }
 
@@ -104,6 +110,8 @@ class Call {
   }
 
   /**
+   * Records a read or a write of state.
+   *
    * @param name - the variable or private field at which the path starts, or "" for a local variable
    * @param read - returns the owner of that name, its value, and the keys that are followed from there
    */
@@ -111,12 +119,13 @@ class Call {
     // A late iteration of a long loop is kept only if it writes the missing value, so skip its reads.
     if (this.#openLine === undefined || (this.#openLine.isSurplus && !isWrite({ kind }))) return;
     try {
-      this.#getProcess()?.addAccess(this.#openLine, kind, name, read());
+      this.#getRecorder()?.addAccess(this.#openLine, kind, name, read());
     } catch {
-      // As in `#print`.
+      // The variable does not exist yet. If that is an error, the statement itself will throw.
     }
   }
 
+  /** Wraps the condition of an `if`. */
   test(condition: unknown): unknown {
     if (!condition && this.#openLine !== undefined) this.#openLine.isFalse = true;
     return condition;
@@ -137,10 +146,11 @@ class Call {
     return text !== null;
   }
 
+  /** Records a value that the statement uses or produces. Returns whether the value could be read. */
   value(name: string, read: () => unknown): boolean {
     const text = this.#print(read);
     if (text !== null && this.#openLine !== undefined)
-      this.#getProcess()?.addValue(this.#openLine, name, text);
+      this.#getRecorder()?.addValue(this.#openLine, name, text);
     return text !== null;
   }
 
@@ -158,9 +168,9 @@ class Call {
   }
 
   #leaveStack(): void {
-    const process = this.#getProcess();
-    if (process !== undefined) process.running = this.#below;
-    this.#below = undefined;
+    const recorder = this.#getRecorder();
+    if (recorder !== undefined) recorder.running = this.#previous;
+    this.#previous = undefined;
   }
 
   #print(read: () => unknown): string | null {

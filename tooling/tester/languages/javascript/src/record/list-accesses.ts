@@ -31,6 +31,7 @@ export function listAccesses(statement: AnyNode): StaticAccess[] {
   const accesses: StaticAccess[] = [];
   const references = listReferences(statement);
 
+  /** Adds an access of `target`. Returns false if `target` is not a path, as in `load().total`. */
   function add(kind: AccessKind, target: AnyNode, node: AnyNode, lastKeys: readonly AnyNode[] = []): boolean {
     const path = toPath(target);
     if (path === null) return false;
@@ -40,6 +41,7 @@ export function listAccesses(statement: AnyNode): StaticAccess[] {
     return true;
   }
 
+  /** Adds the access that a method makes to its receiver. Returns false if the callee must still be visited. */
   function addCall(call: CallExpression): boolean {
     if (call.callee.type !== "MemberExpression") return call.callee.type === "Identifier";
     const method = getPropertyName(call.callee);
@@ -80,13 +82,14 @@ export function listAccesses(statement: AnyNode): StaticAccess[] {
   return accesses;
 }
 
-/** Returns the expressions whose values the statement only names or returns, as in `const log = logs[key]`. */
+/** Returns the expressions whose values the statement only aliases or returns, as in `const log = logs[key]`. */
 function listReferences(statement: AnyNode): AnyNode[] {
   if (statement.type === "VariableDeclaration")
     return statement.declarations.flatMap(({ init }) => init ?? []);
   return statement.type === "ReturnStatement" && statement.argument ? [statement.argument] : [];
 }
 
+/** Returns null if the expression does not start at a variable, or calls anything but a map lookup. */
 function toPath(node: AnyNode): StatePath | null {
   switch (node.type) {
     case "Identifier":

@@ -23,20 +23,27 @@ export function renderPath(node: AnyNode): string | null {
   return `${HOOKS_GLOBAL}.peek(${object}, ${key})`;
 }
 
-/** Returns one hook call, or none if the access cannot reach shared state. */
+/** Returns one call of the `access` hook (see `hooks.ts`), or none if the access cannot reach shared state. */
 export function renderAccess({ kind, root, keys }: StaticAccess, scope: Scope): string[] {
   const variable = renderPath(root) ?? "";
-  const render = (name: string, start: readonly string[], rest: StaticAccess["keys"]): string[] => [
-    `${nameCall(scope)}.access("${kind}", "${name}", () => [${[...start, ...rest.map(renderKey)]}])`,
-  ];
+  function renderHook(name: string, owner: string, value: string, rest = keys): string[] {
+    const parts = [owner, value, ...rest.map(renderKey)];
+    return [`${nameCall(scope)}.access("${kind}", "${name}", () => [${parts}])`];
+  }
+
+  // A private field is like a variable that its object owns.
   const [first] = keys;
-  if (typeof first === "object" && first.type === "PrivateIdentifier")
-    return render(first.name, [variable, `${variable}.#${first.name}`], keys.slice(1));
-  const owner = root.type === "ThisExpression" ? scope : findOwner(variable, scope);
-  if (owner === null) return BUILT_IN.test(variable) ? [] : render(variable, ["null", variable], keys);
-  if (owner !== scope) return render(variable, [nameCall(owner), variable], keys);
-  const isRebinding = keys.length === 0 && (kind === "assign" || kind === "refer");
-  return isRebinding ? [] : render("", ["null", variable], keys);
+  if (typeof first === "object" && first.type === "PrivateIdentifier") {
+    return renderHook(first.name, variable, `${variable}.#${first.name}`, keys.slice(1));
+  }
+  const declaringScope = root.type === "ThisExpression" ? scope : findOwner(variable, scope);
+  // A module's variable has no owner.
+  if (declaringScope === null) return BUILT_IN.test(variable) ? [] : renderHook(variable, "null", variable);
+  // A closure's variable belongs to one call of the outer function.
+  if (declaringScope !== scope) return renderHook(variable, nameCall(declaringScope), variable);
+  // A local variable is not shared, but the object that it refers to may be.
+  const touchesOnlyVariable = keys.length === 0 && (kind === "assign" || kind === "refer");
+  return touchesOnlyVariable ? [] : renderHook("", "null", variable);
 }
 
 function renderKey(key: AnyNode | string): string {

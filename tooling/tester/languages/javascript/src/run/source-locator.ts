@@ -68,8 +68,8 @@ export class CallHistory {
     for (const frame of frames) {
       if (frame.isDependency) continue;
       const call = `${frame.module.path}:${frame.site.getPosition()}`;
-      const served = this.#types.get(call);
-      const isShared = served !== undefined && served !== type;
+      const earlierType = this.#types.get(call);
+      const isShared = earlierType !== undefined && earlierType !== type;
       this.#types.set(call, isShared ? null : type);
       if (isShared) shared.add(frame);
     }
@@ -106,6 +106,7 @@ export class SourceLocator {
    */
   locateSender(type: string | null, history: CallHistory): SourceLocation | undefined {
     const frames = this.#captureFrames();
+    // A library may send a request long after the user's call, so look further up the stack.
     const isRequest = type !== null && type !== "error" && !type.endsWith("_ok");
     if (isRequest && frames.every(({ isDependency }) => isDependency)) {
       const distantCaller = this.#findDistantCaller();
@@ -117,6 +118,7 @@ export class SourceLocator {
     const caller = frameWithTypeLiteral ?? findCaller(frames, shared, requestType);
     // A reply without a caller was returned by its handler. The remaining frames belong to the dispatcher.
     if (caller === undefined && requestType !== undefined) return undefined;
+    // For any other message, a helper's line is better than none.
     const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ isDependency }) => !isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
@@ -212,7 +214,12 @@ function getScriptName({ debugInfo, path }: CompiledModule): string {
   return debugInfo?.file ?? path;
 }
 
-/** Returns the innermost user frame after skipping libraries, forwarders and shared call sites. */
+/**
+ * Returns the innermost user frame after skipping libraries, forwarders and shared call sites.
+ *
+ * @param shared - the frames whose call sites have also sent other message types
+ * @param requestType - for a reply such as `read_ok`, the type of its request
+ */
 function findCaller(
   frames: readonly Frame[],
   shared?: ReadonlySet<Frame>,
@@ -223,8 +230,10 @@ function findCaller(
     const name = frame.site.getFunctionName()?.split(".").at(-1) ?? "";
     // The handler for a `send` or `write` request is named like a forwarder, but is not one.
     const isHandler = name === requestType && shared?.has(frame) !== true;
-    if (frame.isDependency || (FORWARDER_NAME.test(name) && !isHandler)) {
-      if (!frame.isDependency) caller = undefined;
+    if (frame.isDependency) continue;
+    if (FORWARDER_NAME.test(name) && !isHandler) {
+      // Any candidate so far was a callback inside this forwarder.
+      caller = undefined;
       continue;
     }
     if (shared?.has(frame) === true) {
