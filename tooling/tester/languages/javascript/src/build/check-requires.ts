@@ -8,10 +8,10 @@ import type { CompiledModule } from "../run/program.ts";
 import { MissingImportError } from "./compile-errors.ts";
 
 /**
- * Matches signs that a program may change module resolution: a Node flag in a shebang, or code that
- * customizes `require`.
+ * Matches code that may change module resolution: a Node flag in a shebang, or anything that can customize
+ * `require`.
  */
-const CHANGES_SEARCH = /^#!.* -|\bmodule\.paths\b|\brequire\(["'](node:)?module["']\)/;
+const CUSTOM_RESOLUTION = /^#!.* -|\bmodule\.paths\b|\brequire\(["'](node:)?module["']\)/;
 
 const REQUIRE = /^require\(["'](.+?)["']\)/;
 
@@ -25,7 +25,7 @@ export async function checkRequires(
 ): Promise<void> {
   // Skip programs with dependencies, because a package such as `module-alias` can change resolution.
   if (modules.some(({ isDependency }) => isDependency)) return;
-  if (files.some((file) => CHANGES_SEARCH.test(readFileSync(file, "utf8")))) return;
+  if (files.some((file) => CUSTOM_RESOLUTION.test(readFileSync(file, "utf8")))) return;
   // The loop also visits the modules that it adds.
   const loaded = new Set([0]);
   for (const index of loaded) {

@@ -4,7 +4,10 @@ import type { DebugInfo, Origin } from "../run/program.ts";
 
 const BASE64_DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-/** Kept apart from its comment, or tools such as Vite would take that comment for this file's own source map. */
+/** A digit holds five bits. Adding this value sets the sixth, which means that more digits follow. */
+const VLQ_BASE = 32;
+
+/** This is a separate constant, because tools such as Vite would mistake the whole directive for this file's own. */
 const MAP_DIRECTIVE = "sourceMappingURL";
 
 /** @param origins - with absolute paths. Absent if the compiled lines match the file's. */
@@ -29,6 +32,6 @@ export function createDebugInfo(file: string, origins?: readonly (Origin | undef
 function encodeVlq(value: number): string {
   let bits = 2 * Math.abs(value) + Number(value < 0);
   let text = "";
-  for (; bits >= 32; bits >>>= 5) text += BASE64_DIGITS.charAt(32 + (bits % 32));
+  for (; bits >= VLQ_BASE; bits >>>= 5) text += BASE64_DIGITS.charAt(VLQ_BASE + (bits % VLQ_BASE));
   return text + BASE64_DIGITS.charAt(bits);
 }

@@ -1,9 +1,29 @@
-/** Tells whether a JavaScript or TypeScript program is meant for Deno or Bun. */
+/**
+ * Detects whether a JavaScript or TypeScript program is meant for Deno or Bun. We match patterns in its source,
+ * because this must also work for a program that does not compile. Project files are only weaker evidence.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { OtherRuntime } from "../run/program.ts";
 
-const RUNTIMES = [
+/** The evidence by which we recognize one runtime. */
+interface RuntimePatterns {
+  readonly name: OtherRuntime["name"];
+  readonly shebang: RegExp;
+  /** Matches a use of the runtime's global. */
+  readonly api: RegExp;
+  /** Matches an import that only this runtime can resolve. */
+  readonly specifier: RegExp;
+  /** Matches a check for the runtime, which suggests that the program also supports others. */
+  readonly featureTest: RegExp;
+  readonly stdio: RegExp;
+  /** The names of the runtime's config files and lockfiles. */
+  readonly files: readonly string[];
+  /** Matches a package.json that runs the runtime. */
+  readonly inManifest: RegExp;
+}
+
+const RUNTIMES: readonly RuntimePatterns[] = [
   {
     name: "Deno",
     shebang: /^#!.*\bdeno\b/,
@@ -24,9 +44,7 @@ const RUNTIMES = [
     files: ["bun.lock", "bun.lockb", "bunfig.toml"],
     inManifest: /"bun[@ ]/,
   },
-] as const;
-
-type Signs = (typeof RUNTIMES)[number];
+];
 
 const TYPE_IMPORT = /^import type .*/gm;
 
@@ -36,11 +54,11 @@ const COMMENT_OR_STRING =
 
 /**
  * Matches the strings that help identify the runtime: import specifiers, and runtime names in feature tests.
- * `removeProse` strips all other quoted strings.
+ * `stripCommentsAndStrings` strips all other quoted strings.
  */
 const MEANINGFUL_STRING = /^(`|["'](Deno|Bun|bun|(https?|jsr|npm|bun):.*|(node:)?readline.*)["']$)/;
 
-const READS_AS_NODE = /\bprocess\.stdin\b|\breadline\b/;
+const NODE_STDIN = /\bprocess\.stdin\b|\breadline\b/;
 
 /**
  * Returns the program's intended runtime, or null for Node. Evidence in the code outranks project files.
@@ -55,9 +73,9 @@ export function identifyOtherRuntime(
   return chooseOtherRuntime(texts.flatMap(readRuntimeSigns), folders);
 }
 
-/** Returns the sources of the patterns above that one file matches. */
+/** Returns the patterns that one file matches, each identified by its `RegExp.source`. */
 export function readRuntimeSigns(text: string): readonly string[] {
-  const code = removeProse(text);
+  const code = stripCommentsAndStrings(text);
   const inCode = RUNTIMES.flatMap(({ api, specifier, featureTest, stdio }) => [
     api,
     specifier,
@@ -66,35 +84,39 @@ export function readRuntimeSigns(text: string): readonly string[] {
   ]);
   const matches = [
     ...RUNTIMES.map(({ shebang }) => shebang).filter((shebang) => shebang.test(text)),
-    ...[...inCode, READS_AS_NODE].filter((pattern) => pattern.test(code)),
+    ...[...inCode, NODE_STDIN].filter((pattern) => pattern.test(code)),
   ];
   return matches.map(({ source }) => source);
 }
 
-/** Like `identifyOtherRuntime`, for a caller whose programs share files, and who reads each file's signs once. */
+/**
+ * Like `identifyOtherRuntime`, but lets the caller cache the matches of files that several programs share.
+ *
+ * @param found - the results of `readRuntimeSigns` for all of the program's files
+ */
 export function chooseOtherRuntime(
   found: readonly string[],
   folders: readonly string[],
 ): OtherRuntime | null {
   const has = ({ source }: RegExp): boolean => found.includes(source);
   for (const { name, shebang, api, specifier, featureTest } of RUNTIMES) {
-    const hasFallbackForNode = has(featureTest) && has(READS_AS_NODE);
+    const hasFallbackForNode = has(featureTest) && has(NODE_STDIN);
     const usesApi = (has(api) && !hasFallbackForNode) || has(specifier);
     if (usesApi || has(shebang)) return { name, isRequired: true, usesApi };
   }
   const preferred = RUNTIMES.find(
-    (signs) => has(signs.stdio) || folders.some((folder) => hasProjectFile(folder, signs)),
+    (runtime) => has(runtime.stdio) || folders.some((folder) => hasProjectFile(folder, runtime)),
   );
   return preferred === undefined ? null : { name: preferred.name, isRequired: false, usesApi: false };
 }
 
-function removeProse(text: string): string {
+function stripCommentsAndStrings(text: string): string {
   return text
     .replace(TYPE_IMPORT, "")
     .replace(COMMENT_OR_STRING, (match) => (MEANINGFUL_STRING.test(match) ? match : " "));
 }
 
-function hasProjectFile(folder: string, { files, inManifest }: Signs): boolean {
+function hasProjectFile(folder: string, { files, inManifest }: RuntimePatterns): boolean {
   if (files.some((name) => existsSync(join(folder, name)))) return true;
   try {
     return inManifest.test(readFileSync(join(folder, "package.json"), "utf8"));

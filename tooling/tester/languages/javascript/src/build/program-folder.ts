@@ -23,7 +23,7 @@ export function isInSiblingPackage(file: string, programFolder: string): boolean
   return !OUR_PACKAGE_NAME.test(String(readManifest(file).name));
 }
 
-/** Whether Node would take the file for an ES module, whatever its content. */
+/** Whether Node treats the file as an ES module, regardless of its content. */
 export function isDeclaredEsModule(path: string): boolean {
   if (/\.[cm][jt]s$/.test(path)) return /\.m[jt]s$/.test(path);
   return readManifest(path).type === "module";

@@ -1,6 +1,6 @@
 /**
  * Finds the modules that a reused realm need not evaluate again (see `realm-pool.ts`). Evaluating a module creates
- * new classes, which the optimized code of earlier processes does not fit.
+ * new classes, which invalidates the code that V8 optimized for earlier processes.
  *
  * Only our launcher's modules qualify. Users can edit an installed library, so it may keep state.
  */

@@ -1,4 +1,5 @@
-// A bundle has this file beside its code, with both parsers in it. Nothing imports it, so it is read only when needed.
+// Exports Acorn and Sucrase for `top-level.ts`, which requires this file on demand. The bundler emits it as a separate
+// file, so that commands which need no parser start faster.
 const { Parser: Acorn, TokenType, tokTypes } = require("acorn");
 
 const AT = new TokenType("@", { beforeExpr: true, startsExpr: true });
@@ -19,7 +20,7 @@ class Parser extends Acorn {
   parseDecorators() {
     const calls = [];
     while (this.eat(AT)) {
-      // `parseExprSubscripts` would take the computed key in `@log [key]() {}` for an index.
+      // `parseExprSubscripts` would mistake the computed key in `@log [key]() {}` for an index.
       this.parseExprAtom();
       while (this.eat(tokTypes.dot)) this.parseIdent(true);
       if (!this.eat(tokTypes.parenL)) continue;

@@ -1,4 +1,7 @@
-/** Tells what a JavaScript or TypeScript file does when it loads, from the top level of its syntax tree. */
+/**
+ * Analyses what a JavaScript or TypeScript file does when it loads. The search for programs uses this to tell an
+ * entry point from a library, without running either.
+ */
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import type { AnyNode, Comment, Program, parse } from "acorn";

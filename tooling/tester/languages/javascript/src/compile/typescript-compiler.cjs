@@ -1,2 +1,3 @@
-// A bundle has this file beside its code, with the compiler in it. Nothing imports it, so it is read only when needed.
+// Exports the TypeScript compiler for `tsc.ts`, which requires this file on demand. The bundler emits it as a separate
+// file, because the compiler is slow to load.
 module.exports = require("@typescript/typescript6");

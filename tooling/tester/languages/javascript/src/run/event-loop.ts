@@ -29,6 +29,10 @@ const MIN_RPC_TIMEOUT: Nanoseconds = milliseconds(20);
 const MIN_DISK_CALL_NS = 20_000;
 const MAX_DISK_CALL_NS = 200_000;
 
+/** Node's exit codes for an uncaught exception, and for an `uncaughtException` handler that throws. */
+const UNCAUGHT_EXIT_CODE = 1;
+const HANDLER_FAILURE_EXIT_CODE = 7;
+
 /** Thrown by `process.exit` to unwind the stack. */
 class ProcessExited extends Error {}
 
@@ -174,10 +178,9 @@ export class EventLoop {
   handleException(error: unknown, origin = "uncaughtException"): void {
     if (this.#isUnwinding(error)) return;
     try {
-      if (!this.events.emit("uncaughtException", error, origin)) this.#crash(error, 1);
+      if (!this.events.emit("uncaughtException", error, origin)) this.#crash(error, UNCAUGHT_EXIT_CODE);
     } catch (handlerError) {
-      // Node uses this code if the handler itself throws.
-      if (!this.#isUnwinding(handlerError)) this.#crash(handlerError, 7);
+      if (!this.#isUnwinding(handlerError)) this.#crash(handlerError, HANDLER_FAILURE_EXIT_CODE);
     }
   }
 

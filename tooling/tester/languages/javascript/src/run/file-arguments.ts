@@ -13,9 +13,10 @@ export interface FileOptions {
   readonly flush?: boolean;
 }
 
+/** Matches the functions that take only a descriptor, such as `read` and `fsync`. */
 const DESCRIPTOR_FUNCTIONS = /^(close|read|write|f[a-z]+)$/;
 
-/** These take a path or a descriptor. */
+/** Matches the functions that take either a path or a descriptor. */
 const WHOLE_FILE_FUNCTIONS = /^(read|write|append)File$/;
 
 /**
@@ -25,15 +26,19 @@ const WHOLE_FILE_FUNCTIONS = /^(read|write|append)File$/;
  * @param name - an `fs` function name, without `Sync`
  */
 export function checkArguments(name: string, [target, second, ...rest]: readonly unknown[]): void {
+  // The parsers below throw for an invalid argument, so we call them and discard their results.
   const isWholeFile = WHOLE_FILE_FUNCTIONS.test(name);
-  if (DESCRIPTOR_FUNCTIONS.test(name) || (isWholeFile && typeof target === "number")) toCount("fd", target);
+  const takesDescriptor = DESCRIPTOR_FUNCTIONS.test(name) || (isWholeFile && typeof target === "number");
+  if (takesDescriptor) toCount("fd", target);
   else if (name !== "exists" && toText(target).includes("\0")) throw createValueError("path", target);
+
   if (name === "rename" || name === "copyFile") toText(second);
   if (name === "open") parseFlags(second);
   if (isWholeFile) parseFlags(readOptions(name === "readFile" ? second : rest[0]).flag);
+
   const takesData = name === "write" || (isWholeFile && name !== "readFile");
-  if (name === "read" || (takesData && typeof second !== "string"))
-    selectRange(name, second, isWholeFile ? [] : rest);
+  const takesBuffer = name === "read" || (takesData && typeof second !== "string");
+  if (takesBuffer) selectRange(name, second, isWholeFile ? [] : rest);
 }
 
 function createValueError(name: string, value: unknown): TypeError {
@@ -99,7 +104,11 @@ interface Transfer {
   readonly position: number | null;
 }
 
-/** @param args - offset, length and position, as separate arguments or in one object */
+/**
+ * Returns the part of the buffer that a `read` or `write` transfers.
+ *
+ * @param args - offset, length and position, as separate arguments or in one object
+ */
 export function selectRange(name: string, view: unknown, args: readonly unknown[]): Transfer {
   if (!ArrayBuffer.isView(view)) throw createTypeError("data", "a string or a buffer", view);
   const [first, length, position] = args;

@@ -38,8 +38,8 @@ const HANDLE_METHODS = {
 } as const;
 
 /**
- * Node does not export the class, so only an instance reveals its methods. This file is certain to exist. Do not
- * await this at the top level: V8 can abort the process if the thread is then terminated while it starts.
+ * Lists the methods of Node's `FileHandle`. Node does not export the class, so we open this source file to get an
+ * instance. Do not await this at the top level: V8 can abort the process if the thread is terminated meanwhile.
  */
 export async function listRealHandleMethods(): Promise<readonly string[]> {
   const handle = await realPromises.open(fileURLToPath(import.meta.url));

@@ -45,6 +45,11 @@ export interface FileSystemModules {
   readonly promises: object;
 }
 
+/** The file descriptors of the standard streams. */
+const STDIN = 0;
+const STDOUT = 1;
+const STDERR = 2;
+
 export function createFileSystem(parts: ProcessParts): FileSystemModules {
   const { unsupported, streams } = parts;
   const sync = new SyncFileSystem(parts);
@@ -52,19 +57,15 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
   const functions: Record<string, unknown> = {};
   const asyncCalls: Record<string, AsyncCall> = {};
 
+  // Derive three functions from each method: `nameSync`, one that takes a callback, and one that returns a promise.
   for (const name of Object.getOwnPropertyNames(SyncFileSystem.prototype)) {
     if (name === "constructor") continue;
-    const simulated = toSync(name, Reflect.get(sync, name).bind(sync), packageFiles, parts.serverPaths);
-    const call: Call = (...args) => {
-      const [source] = args;
-      if (name === "exists" && !(isPath(source) && POSSIBLE_PATH.test(toText(source)))) return false;
-      checkArguments(name, args);
-      return simulated(...args);
-    };
-    const asyncCall = toAsync(name, call, parts);
+    const method: Call = Reflect.get(sync, name).bind(sync);
+    const syncCall = withArgumentChecks(name, withDiskAccess(name, method, packageFiles, parts.serverPaths));
+    const asyncCall = toAsync(name, syncCall, parts);
     asyncCalls[name] =
-      name === "read" || name === "write" ? (...args) => transfer(name, asyncCall, args) : asyncCall;
-    functions[`${name}Sync`] = call;
+      name === "read" || name === "write" ? (...args) => transferBuffer(name, asyncCall, args) : asyncCall;
+    functions[`${name}Sync`] = syncCall;
     functions[name] = Object.assign(toCallbackStyle(name, asyncCall, parts), {
       [promisify.custom]: asyncCalls[name],
     });
@@ -83,7 +84,7 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
   }
   const fileStreams = {
     createReadStream(path: string, options?: unknown) {
-      const isStdin = path === "/dev/stdin" || Object(options).fd === 0;
+      const isStdin = path === "/dev/stdin" || Object(options).fd === STDIN;
       if (!isStdin) return openStream(createReadStream, path, options);
       const { encoding } = readOptions(options);
       return encoding ? streams.stdin.setEncoding(encoding) : streams.stdin;
@@ -108,7 +109,21 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
   return { fs, promises };
 }
 
-function toSync(
+function withArgumentChecks(name: string, call: Call): Call {
+  return (...args) => {
+    const [path] = args;
+    // Unlike the other functions, `exists` accepts any argument.
+    if (name === "exists" && !(isPath(path) && POSSIBLE_PATH.test(toText(path)))) return false;
+    checkArguments(name, args);
+    return call(...args);
+  };
+}
+
+/**
+ * Copies any package files that the call needs to the node's disk, tracks whether a real process would touch the
+ * user's files, and gives a `DiskError` the fields of Node's errors.
+ */
+function withDiskAccess(
   name: string,
   call: Call,
   packageFiles: PackageFiles,
@@ -138,11 +153,13 @@ function toSync(
   };
 }
 
+/** Delays a call until the disk, or stdin, would be ready. */
 function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): AsyncCall {
   return (...args) =>
     new Promise((resolve, reject) => {
+      const [file] = args;
       const complete = (): void => {
-        if (name === "read" && args[0] === 0 && streams.stdin.readableLength === 0) {
+        if (name === "read" && file === STDIN && streams.stdin.readableLength === 0) {
           streams.waitForInput(complete);
           return;
         }
@@ -155,8 +172,8 @@ function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): Asy
         }
       };
       // Write to stdout synchronously, so that the stack trace still shows which line sent the message.
-      if (name === "write" && args[0] === 1) complete();
-      else if (args[0] === 0 || args[0] === 1 || args[0] === 2) loop.defer(complete);
+      if (name === "write" && file === STDOUT) complete();
+      else if (file === STDIN || file === STDOUT || file === STDERR) loop.defer(complete);
       else loop.awaitDisk(complete);
     });
 }
@@ -189,7 +206,12 @@ function completeReadArguments(args: readonly unknown[]): readonly unknown[] {
   return [descriptor, Object(second).buffer ?? Buffer.alloc(DEFAULT_READ_BYTES), second];
 }
 
-async function transfer(name: "read" | "write", call: AsyncCall, args: readonly unknown[]): Promise<object> {
+/** Runs a `read` or `write`, and returns the object with which Node's promise API resolves. */
+async function transferBuffer(
+  name: "read" | "write",
+  call: AsyncCall,
+  args: readonly unknown[],
+): Promise<object> {
   const allArgs = name === "read" ? completeReadArguments(args) : args;
   const count = await call(...allArgs);
   return { [name === "read" ? "bytesRead" : "bytesWritten"]: count, buffer: allArgs[1] };

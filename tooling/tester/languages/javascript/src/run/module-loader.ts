@@ -297,11 +297,13 @@ export class ModuleLoader {
     const createBody = Object(this.#host.realm.run(script.script));
     const body = createBody(
       exports,
+      // The `MODULE_HELPERS`, in order.
       exports,
       () => this.#isLinking,
       (specifier: string) => this.#getImport(module, specifier),
       (specifier: unknown) => this.#importDynamically(module, String(specifier)),
       this.#host.otherRuntime?.extendMeta(meta) ?? meta,
+      // The rest are the `COMMONJS_PARAMETERS`.
       instance.require,
       instance,
       filename,
@@ -326,8 +328,8 @@ export class ModuleLoader {
       }
       const exports = this.#instances.get(script)?.exports;
       // An ES module can choose the value that `require` returns.
-      const isChosen = hasEsSyntax(script.module) && "module.exports" in Object(exports);
-      return isChosen ? Object(exports)["module.exports"] : exports;
+      const hasCustomValue = hasEsSyntax(script.module) && "module.exports" in Object(exports);
+      return hasCustomValue ? Object(exports)["module.exports"] : exports;
     };
     const resolve = (specifier: string): string => {
       if (this.#isBuiltin(specifier)) return specifier;

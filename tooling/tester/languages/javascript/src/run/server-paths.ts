@@ -21,7 +21,7 @@ export class ServerPaths {
     files.enter(this.#project);
   }
 
-  /** Runs `action`, which accesses `paths`. */
+  /** Runs `action`, which accesses `paths`. If all of them are harmless, the access does not count. */
   access<T>(paths: readonly string[], isRead: boolean, action: () => T): T {
     const isHarmless = paths.length > 0 && paths.every((path) => this.#isHarmless(path, isRead));
     return isHarmless ? this.#files.readOnly(action) : action();
@@ -29,8 +29,10 @@ export class ServerPaths {
 
   #isHarmless(path: string, isRead: boolean): boolean {
     const absolutePath = this.#files.resolve(path);
+    // The copy links to the real `node_modules`, so a write there would reach the user's files.
     const isInCopy = !posix.isAbsolute(path) && isWithin(absolutePath, this.#project);
     if (isInCopy && (isRead || !isInPackages(absolutePath))) return true;
+    // Outside the copy, only reading one of the program's packages is harmless.
     return isRead && this.#packageFolders.some((folder) => isWithin(absolutePath, folder));
   }
 }

@@ -41,7 +41,7 @@ export function mayHaveBuildTool(entry: string, directory: string): boolean {
  *
  * @param specifiers - all of the program's import specifiers
  */
-export function namesToolBesideTsc(entry: string, specifiers: readonly string[]): boolean {
+export function listsToolOtherThanTsc(entry: string, specifiers: readonly string[]): boolean {
   const isLibrary = (name: string): boolean =>
     !ALIAS_LOADER.test(name) && specifiers.some((specifier) => `${specifier}/`.startsWith(`${name}/`));
   const isHarmless = (name: string): boolean => HARMLESS_TOOL.test(name) || isLibrary(name);
@@ -81,15 +81,20 @@ function isHarmlessScript(script: string): boolean {
   });
 }
 
+/** Returns the text of the package.json in each folder above the program, nearest first, or "" if there is none. */
 function readManifests(entry: string): readonly string[] {
   return listParentFolders(entry).map((root) => readSource({ root }, "package.json"));
 }
 
+/**
+ * Lists the folders whose files belong to the project: the working directory, the program's folder, and each folder
+ * above the program that has a package.json or is inside the working directory.
+ */
 function listOwnFolders(entry: string, directory: string): readonly string[] {
   const manifests = readManifests(entry);
+  const isInDirectory = (folder: string): boolean => join(folder, "/").startsWith(join(directory, "/"));
   const ownFolders = listParentFolders(entry).filter(
-    (folder, index) =>
-      index === 0 || manifests[index] !== "" || join(folder, "/").startsWith(join(directory, "/")),
+    (folder, index) => index === 0 || manifests[index] !== "" || isInDirectory(folder),
   );
   return [directory, ...ownFolders];
 }

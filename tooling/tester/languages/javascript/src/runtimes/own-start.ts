@@ -11,7 +11,7 @@ import { hasExecuteBit, readHead } from "@gossip-glomers/trace/file-system";
 import { findAliasedImport } from "../build/find-alias.ts";
 import { findCompilerOutput, findCompilerSettings } from "../compile/tsconfig.ts";
 import type { CompiledModule, JavaScriptProgram } from "../run/program.ts";
-import { isBuiltOnlyByTsc, namesToolBesideTsc } from "./build-tools.ts";
+import { isBuiltOnlyByTsc, listsToolOtherThanTsc } from "./build-tools.ts";
 import { findIntendedRuntime, SHEBANG_BYTES } from "./deno-and-bun.ts";
 
 /** Matches a Node shebang without flags. */
@@ -30,7 +30,7 @@ export async function findStartProblem(
 ): Promise<StartProblem | null> {
   const { path, subject } = located;
   if (!(await hasOnlyNodeAndTsc(located, program))) return null;
-  if (isMeantToStartItself(located)) {
+  if (isMeantToRunDirectly(located)) {
     const log = await tryWithNode(located, program, tryStart);
     const error = log && findLoggedError(log);
     if (error) return { kind: "refusal", file: displayPath(path, directory), error: error.message };
@@ -43,7 +43,7 @@ export async function findStartProblem(
 }
 
 /**
- * Whether a TypeScript program's processes can do without our launcher. Maelstrom would then run it with Node's
+ * Whether a TypeScript program's processes can run without our launcher. Maelstrom would then run it with Node's
  * own type stripping, which also starts sooner.
  */
 export async function runsWithoutLauncher(
@@ -52,8 +52,8 @@ export async function runsWithoutLauncher(
   tryStart: TryStart,
 ): Promise<boolean> {
   const { path } = located;
-  if (!isMeantToStartItself(located) || !(await hasOnlyNodeAndTsc(located, program))) return false;
-  // The trial shows neither a module that loads later, nor class fields that `tsc` would compile differently.
+  if (!isMeantToRunDirectly(located) || !(await hasOnlyNodeAndTsc(located, program))) return false;
+  // A trial start cannot detect a module that fails to load later, or class fields that `tsc` compiles differently.
   if (program.modules.some(mayLoadLater)) return false;
   if (!findCompilerSettings(path, path).useDefineForClassFields) return false;
   if ((await tryWithNode(located, program, tryStart)) !== null) return false;
@@ -70,11 +70,14 @@ async function hasOnlyNodeAndTsc(located: LocatedModule, program: JavaScriptProg
     ...imports.keys(),
     ...requires.keys(),
   ]);
-  return !namesToolBesideTsc(path, specifiers);
+  return !listsToolOtherThanTsc(path, specifiers);
 }
 
-/** If the project has a build step, the shebang is meant for the build's output, and not for the source. */
-function isMeantToStartItself({ path, subject }: LocatedModule): boolean {
+/**
+ * Whether the user runs the source file itself, through a plain shebang. If the project has a build step, the shebang
+ * is meant for the build's output instead.
+ */
+function isMeantToRunDirectly({ path, subject }: LocatedModule): boolean {
   if (!PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES)) || !hasExecuteBit(path)) return false;
   return subject.build === undefined && findCompilerOutput(path) !== "in a folder";
 }

@@ -67,13 +67,13 @@ async function listStrayLines(bin: string, { located, options, workerOptions }: 
   const pool = await WorkerPool.create({ ...workerOptions, program: { ...addMarker(built), env } });
   try {
     const { faults } = await startTrial(pool);
-    return faults.flatMap((fault) => ("reason" in fault && isNoMessage(fault.fault) ? fault.line : []));
+    return faults.flatMap((fault) => ("reason" in fault && isNonMessageFault(fault.fault) ? fault.line : []));
   } finally {
     pool.takeIdleWorker()?.end();
   }
 }
 
-function isNoMessage(kind: string): boolean {
+function isNonMessageFault(kind: string): boolean {
   return kind === "not-json" || kind === "malformed-message";
 }
 

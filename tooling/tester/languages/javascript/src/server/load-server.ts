@@ -12,10 +12,12 @@ import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } fr
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { withFileReader } from "@gossip-glomers/host/files/read-sources";
 import { NeedsIsolation } from "@gossip-glomers/host/load-errors";
-import type { LoadedProgram, Nodes } from "@gossip-glomers/host/loaded-program";
+import type { CreateNodes, LoadedProgram, Nodes } from "@gossip-glomers/host/loaded-program";
+import type { Recorder } from "@gossip-glomers/host/record/recorder";
 import { findInCopy, restorePaths } from "@gossip-glomers/host/worker/current-copy";
 import type { Node } from "@gossip-glomers/protocol";
 import {
+  type InProcessHostOptions,
   type NodeGuard,
   type RunningNode,
   type ServerModule,
@@ -41,13 +43,18 @@ import { createSenderLocator } from "./sender-locator.ts";
 
 const MAX_PRINTED_FRAMES = 10;
 
-/** Is called whenever a node is about to run. */
-type OnStep = (node: string) => void;
-
 interface EvaluatedProgram {
   readonly program: ServerProgram;
   readonly compileModules: CompileModules;
   readonly exports: unknown;
+}
+
+/** A server module that has loaded successfully, with everything that its runs share. */
+interface CheckedServer extends Omit<EvaluatedProgram, "exports"> {
+  /** Gets the configured server from the exports of one instance of the module. */
+  readonly getServer: (exports: unknown) => Server;
+  readonly nodeClass: ServerModule["nodeClass"];
+  readonly hostOptions: Pick<InProcessHostOptions, "locateError" | "hasRealFiles" | "rewriteLog">;
 }
 
 /**
@@ -60,7 +67,6 @@ interface EvaluatedProgram {
  */
 export async function loadServer(built: ServerProgram, dataDirectory?: string): Promise<LoadedProgram> {
   Object.assign(process.env, built.env);
-  const selectDirectory = chooseDirectorySelector(built);
   if (dataDirectory !== undefined) process.env.GLOMERS_DATA_DIR = dataDirectory;
   const { program, compileModules, exports } = await evaluateAndRebuild(built);
   const evaluate = compileModules();
@@ -68,90 +74,105 @@ export async function loadServer(built: ServerProgram, dataDirectory?: string): 
     throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
   });
   await ignoreUncaught(async () => {
-    selectDirectory("second evaluation");
+    if (built.hasRealFiles) selectDataDirectory("second evaluation");
     const second = await evaluateOutsideRun(evaluate);
     getServer(second.exports);
   }).catch((error: unknown) => {
     throw describeRepeatError(error);
   });
 
-  function instantiate(running: RunningNode, load: Evaluate, hooks?: object): Server | Promise<Server> {
-    noteNodeStart(running.name);
-    const instance = load(running, hooks);
-    if (!(instance instanceof Promise)) return getServer(instance.exports);
-    ignoreRealIoDuring(instance);
-    return instance.then((loaded) => getServer(loaded.exports));
-  }
-  const nodeClass = await importNodeClass(program);
-  const createLocator = (node: Node) => createSenderLocator(node, program.root);
-  const locateError = createErrorLocator(program.root);
   const { hasRealFiles } = program;
-  const hostHooks = { locateError, hasRealFiles, ...(hasRealFiles && { rewriteLog: restorePaths }) };
-
-  function createEnvironment(onStep: OnStep, omitsSourceLines: boolean): CreateEnvironment {
-    return inVirtualTime(
-      { nodeClass, instantiate: (running) => instantiate(running, evaluate) },
-      {
-        guard: observeSteps(selectDirectory, ({ name }) => onStep(name)),
-        ...hostHooks,
-        ...(!omitsSourceLines && { createLocator }),
-      },
-    );
-  }
-
-  return {
-    prepareRun: (_options, omitsSourceLines) => (onStep) =>
-      withoutFiles(createEnvironment(onStep, omitsSourceLines)),
-
-    // Instrument the modules on demand, so that other runs have no recording overhead.
-    async prepareRecording(_options, recorder) {
-      const { instrumentModule, instrumentProgram } = await import("../record/instrument-program.ts");
-      const locator = new SourceLocator(program.modules);
-      const transformLate = (module: CompiledModule): CompiledModule => {
-        locator.addLateModule(module);
-        return instrumentModule(module);
-      };
-      const evaluateInstrumented = compileModules({
-        modules: instrumentProgram(program.modules),
-        transformLate,
-      });
-      return (onStep) =>
-        withoutFiles((environmentOptions) => {
-          const processes = new Map<RunningNode, ScriptRecorder>();
-          const module: ServerModule = {
-            nodeClass,
-            instantiate(running) {
-              const system = { node: running.name, now: () => environment.clock.now() };
-              const process = recorder.addProcess(system, (log) => new ScriptRecorder(log, locator));
-              processes.set(running, process);
-              const hooks = createHooks(() => process);
-              const server = instantiate(running, evaluateInstrumented, hooks);
-              if (server instanceof Promise) return server.then((loaded) => recordInput(loaded, process));
-              return recordInput(server, process);
-            },
-          };
-          const guard = observeSteps(selectDirectory, (running) => {
-            onStep(running.name);
-            processes.get(running)?.beginTurn();
-          });
-          const environment = inVirtualTime(module, { ...hostHooks, guard, createLocator })(
-            environmentOptions,
-          );
-          return environment;
-        });
+  const server: CheckedServer = {
+    program,
+    compileModules,
+    getServer,
+    nodeClass: await importNodeClass(program),
+    hostOptions: {
+      locateError: createErrorLocator(program.root),
+      hasRealFiles,
+      ...(hasRealFiles && { rewriteLog: restorePaths }),
     },
-
+  };
+  return {
+    prepareRun: (_options, omitsSourceLines) => prepareRun(server, evaluate, omitsSourceLines),
+    prepareRecording: (_options, recorder) => prepareRecording(server, recorder),
     describeStack: () => new SourceLocator(built.modules).formatFrames().slice(0, MAX_PRINTED_FRAMES),
     watchRealIo: (onFound) => watchRealIo(built, onFound),
     cleanUpRun: removeDataDirectories,
   };
 }
 
+function prepareRun(server: CheckedServer, evaluate: Evaluate, omitsSourceLines: boolean): CreateNodes {
+  const { program, nodeClass, hostOptions } = server;
+  const createLocator = (node: Node) => createSenderLocator(node, program.root);
+  const module: ServerModule = {
+    nodeClass,
+    instantiate: (running) => instantiate(server, running, evaluate),
+  };
+  return (onStep) => {
+    const guard = observeSteps(program, ({ name }) => onStep(name));
+    return withoutFiles(
+      inVirtualTime(module, { guard, ...hostOptions, ...(!omitsSourceLines && { createLocator }) }),
+    );
+  };
+}
+
+/** Instruments the modules on demand, so that other runs have no recording overhead. */
+async function prepareRecording(server: CheckedServer, recorder: Recorder): Promise<CreateNodes> {
+  const { program, nodeClass, hostOptions } = server;
+  const { instrumentModule, instrumentProgram } = await import("../record/instrument-program.ts");
+  const locator = new SourceLocator(program.modules);
+  const transformLate = (module: CompiledModule): CompiledModule => {
+    locator.addLateModule(module);
+    return instrumentModule(module);
+  };
+  const evaluate = server.compileModules({ modules: instrumentProgram(program.modules), transformLate });
+  const createLocator = (node: Node) => createSenderLocator(node, program.root);
+
+  return (onStep) =>
+    withoutFiles((environmentOptions) => {
+      const recordersByNode = new Map<RunningNode, ScriptRecorder>();
+      function instantiateRecorded(running: RunningNode): Server | Promise<Server> {
+        const system = { node: running.name, now: () => environment.clock.now() };
+        const nodeRecorder = recorder.addProcess(system, (log) => new ScriptRecorder(log, locator));
+        recordersByNode.set(running, nodeRecorder);
+        const hooks = createHooks(() => nodeRecorder);
+        const setup = instantiate(server, running, evaluate, hooks);
+        if (setup instanceof Promise) return setup.then((loaded) => recordInput(loaded, nodeRecorder));
+        return recordInput(setup, nodeRecorder);
+      }
+      const guard = observeSteps(program, (running) => {
+        onStep(running.name);
+        recordersByNode.get(running)?.beginTurn();
+      });
+      const module: ServerModule = { nodeClass, instantiate: instantiateRecorded };
+      const environment = inVirtualTime(module, { ...hostOptions, guard, createLocator })(environmentOptions);
+      return environment;
+    });
+}
+
+/** Evaluates the module for a node that is starting. Returns a promise only if there is a top-level `await`. */
+function instantiate(
+  { getServer }: CheckedServer,
+  running: RunningNode,
+  evaluate: Evaluate,
+  recordingHooks?: object,
+): Server | Promise<Server> {
+  noteNodeStart(running.name);
+  const instance = evaluate(running, recordingHooks);
+  if (!(instance instanceof Promise)) return getServer(instance.exports);
+  ignoreRealIoDuring(instance);
+  return instance.then((loaded) => getServer(loaded.exports));
+}
+
 function withoutFiles(environment: CreateEnvironment): Nodes {
   return { environment, listFiles: () => [], getIoReach: () => "none" };
 }
 
-/** The build read the original files, so this rebuilds a server that rewrites one of its modules in the copy. */
+/**
+ * Evaluates the server. If it rewrote one of its own modules meanwhile, rebuilds and evaluates it again, because
+ * the first build read the original files.
+ */
 async function evaluateAndRebuild(built: ServerProgram): Promise<EvaluatedProgram> {
   const files = new LoadedFiles();
   // Hold back an error, because a stale module may have caused it.
@@ -234,15 +255,12 @@ async function describeLoadError(program: ServerProgram, error: unknown): Promis
   return advice === null ? createLoadError(program, error, stack) : new InvalidValue(advice);
 }
 
-function chooseDirectorySelector(program: ServerProgram): OnStep {
-  return program.hasRealFiles ? selectDataDirectory : () => {};
-}
-
-function observeSteps(selectDirectory: OnStep, onStep: (node: RunningNode) => void): NodeGuard {
+/** Returns a guard that selects a node's data directory, and calls `onStep`, whenever that node is about to run. */
+function observeSteps({ hasRealFiles }: ServerProgram, onStep: (node: RunningNode) => void): NodeGuard {
   return {
     ...nodeGuard,
     runAsNode(node, work, claimError) {
-      selectDirectory(node.name);
+      if (hasRealFiles) selectDataDirectory(node.name);
       onStep(node);
       return nodeGuard.runAsNode(node, work, claimError);
     },

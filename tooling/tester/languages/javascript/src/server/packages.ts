@@ -38,7 +38,7 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
     },
   };
 
-  /** Only a module that was compiled after the build can import a new package. */
+  /** Loads a package unless it was preloaded. Only a module that was compiled after the build needs this. */
   function load(url: string): Promise<void> | undefined {
     if (exportsByUrl.has(url)) return undefined;
     const save = (namespace: object): void => void exportsByUrl.set(url, toEsExports(namespace));
@@ -62,7 +62,7 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
   }
 }
 
-/** Has Node.js's wording and code, which a server may test for when it imports an optional plugin. */
+/** Imitates Node.js's message and code, because a server may test for them when it imports an optional plugin. */
 function createNotFoundError(importer: string, specifier: string): Error {
   const kind = isPath(specifier) || URL.canParse(specifier) ? "module" : "package";
   const error = new Error(`Cannot find ${kind} '${specifier}' imported from ${importer}`);

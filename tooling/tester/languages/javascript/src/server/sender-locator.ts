@@ -17,7 +17,7 @@ import { readIfPresent } from "@gossip-glomers/trace/file-system";
 const MAX_FRAMES = 40;
 
 /** Packages and build output, which the user cannot edit. */
-const FOREIGN_FOLDERS: ReadonlySet<string> = new Set(["..", "node_modules", "dist"]);
+const NON_USER_FOLDERS: ReadonlySet<string> = new Set(["..", "node_modules", "dist"]);
 
 /** Matches `read: …`, `read(…) {` and `read,` at the start of a line. */
 const PROPERTY_NAME = /^\s*(?:async\s+)?["']?([\w-]+)["']?\s*[:,(]/;
@@ -39,7 +39,7 @@ interface Frame {
 
 export function isUserFile(path: string, folder: string): boolean {
   const segments = relative(folder, path).split(sep);
-  return isAbsolute(path) && !segments.some((segment) => FOREIGN_FOLDERS.has(segment));
+  return isAbsolute(path) && !segments.some((segment) => NON_USER_FOLDERS.has(segment));
 }
 
 export function isSourceFile(path: string, { folder, otherFiles }: SourceRoot): boolean {

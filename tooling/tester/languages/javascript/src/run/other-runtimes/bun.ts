@@ -6,7 +6,7 @@ import { inspect, types } from "node:util";
 import type { Timers } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "../process.ts";
 import { REASONS } from "../unsupported.ts";
-import { createStandIn, createStdinStream } from "./stand-in.ts";
+import { createShim, createStdinStream } from "./shim.ts";
 
 export function createBun(parts: ProcessParts, process: NodeJS.Process, timers: Timers): object {
   const { system, startedAt, unsupported } = parts;
@@ -18,7 +18,7 @@ export function createBun(parts: ProcessParts, process: NodeJS.Process, timers: 
     return stream;
   }
   const members = {
-    stdin: createStandIn("Bun.stdin", { stream: getStream }, parts),
+    stdin: createShim("Bun.stdin", { stream: getStream }, parts),
     stdout,
     stderr,
     async write(destination: unknown, data: unknown): Promise<number> {
@@ -36,7 +36,7 @@ export function createBun(parts: ProcessParts, process: NodeJS.Process, timers: 
     main: process.argv[1],
     inspect,
   };
-  return createStandIn("Bun", members, parts);
+  return createShim("Bun", members, parts);
 }
 
 /** In Bun, `for await (const line of console)` reads the lines of stdin. */
@@ -65,9 +65,9 @@ function createOutput(descriptor: 1 | 2, parts: ProcessParts): object {
   const writer = { write: (data: unknown) => write(descriptor, data, parts), flush: () => 0 };
   const members = {
     write: async (data: unknown) => writer.write(data),
-    writer: () => createStandIn(`${name}.writer()`, writer, parts),
+    writer: () => createShim(`${name}.writer()`, writer, parts),
   };
-  return createStandIn(name, members, parts);
+  return createShim(name, members, parts);
 }
 
 /** Returns the number of bytes. */

@@ -2,7 +2,7 @@
 import { inspect, types } from "node:util";
 import type { ProcessParts } from "../process.ts";
 import { REASONS } from "../unsupported.ts";
-import { awaitInput, completeWrite, createStandIn, createStdinStream } from "./stand-in.ts";
+import { awaitInput, completeWrite, createShim, createStdinStream } from "./shim.ts";
 
 export function createDeno(parts: ProcessParts, process: NodeJS.Process): object {
   const members = {
@@ -17,7 +17,7 @@ export function createDeno(parts: ProcessParts, process: NodeJS.Process): object
     exit: process.exit,
     inspect,
   };
-  return createStandIn("Deno", members, parts);
+  return createShim("Deno", members, parts);
 }
 
 function createStdin(parts: ProcessParts): object {
@@ -38,7 +38,7 @@ function createStdin(parts: ProcessParts): object {
     },
     isTerminal: () => false,
   };
-  return createStandIn("Deno.stdin", members, parts);
+  return createShim("Deno.stdin", members, parts);
 }
 
 function createOutput(descriptor: 1 | 2, parts: ProcessParts): object {
@@ -58,7 +58,7 @@ function createOutput(descriptor: 1 | 2, parts: ProcessParts): object {
     writeSync,
     isTerminal: () => false,
   };
-  return createStandIn(descriptor === 1 ? "Deno.stdout" : "Deno.stderr", members, parts);
+  return createShim(descriptor === 1 ? "Deno.stdout" : "Deno.stderr", members, parts);
 }
 
 function createEnv(parts: ProcessParts, env: NodeJS.ProcessEnv): object {
@@ -69,5 +69,5 @@ function createEnv(parts: ProcessParts, env: NodeJS.ProcessEnv): object {
     delete: (name: string) => void Reflect.deleteProperty(env, name),
     toObject: () => ({ ...env }),
   };
-  return createStandIn("Deno.env", members, parts);
+  return createShim("Deno.env", members, parts);
 }

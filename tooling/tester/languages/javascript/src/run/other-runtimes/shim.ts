@@ -2,7 +2,7 @@
 import type { ProcessParts } from "../process.ts";
 import { REASONS } from "../unsupported.ts";
 
-/** Deno and Bun hand over at most this much of stdin at once. */
+/** The largest chunk of stdin that Deno and Bun deliver. */
 const MAX_CHUNK_BYTES = 65_536;
 
 /** `await` and `JSON.stringify` look for these on any object. */
@@ -14,7 +14,7 @@ const PROBED_KEYS: ReadonlySet<string> = new Set(["then", "toJSON"]);
  *
  * @param name - such as `Deno.stdin`
  */
-export function createStandIn(name: string, members: object, { unsupported }: ProcessParts): object {
+export function createShim(name: string, members: object, { unsupported }: ProcessParts): object {
   function requireMember(key: string | symbol): void {
     if (typeof key === "symbol" || key in members || PROBED_KEYS.has(key)) return;
     unsupported.abort(`${name}.${key}`, REASONS.missing);
@@ -61,7 +61,7 @@ export function createStdinStream(parts: ProcessParts): ReadableStream<Uint8Arra
   });
 }
 
-/** A write takes effect at once, but its promise settles in a later turn, so other handlers can run meanwhile. */
+/** Resolves in a later turn, so that other handlers can run while a write, which took effect at once, is awaited. */
 export function completeWrite({ loop }: ProcessParts, byteCount: number): Promise<number> {
   return new Promise((resolve) => loop.defer(() => resolve(byteCount)));
 }
