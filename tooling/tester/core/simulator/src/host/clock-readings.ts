@@ -1,6 +1,6 @@
 /**
- * The rule that reading a clock advances it. Virtual time stands still while a node runs, so a loop that waits
- * for the clock would never end. Repeated readings therefore run ahead of the run's clock.
+ * Advances the clock slightly on each reading. Virtual time stands still while a node runs, so a loop that
+ * waits for the clock would otherwise never end. Repeated readings therefore run ahead of the run's clock.
  *
  * All nodes of a run share one instance, so that a message never arrives before the time that its sender read.
  */

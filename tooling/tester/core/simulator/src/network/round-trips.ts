@@ -26,22 +26,22 @@ const ROUND_TRIP_MS = 0.2;
 const MAX_REPLIES = 200_000;
 
 /** A series of back-to-back round trips by one node. */
-interface Wait {
+interface Series {
   replies: number;
   /** A message sent after this time is no longer part of the series. */
   until: Nanoseconds;
 }
 
 export class RoundTrips {
-  readonly #waits = new Map<string, Wait>();
+  readonly #seriesByNode = new Map<string, Series>();
 
   /** Notes that a message is being sent, and returns its latency. */
   measureLatencyMs(message: Envelope, now: Nanoseconds): number {
     if (involvesClient(message)) return 0;
     const { src, dest, body } = message;
-    const receiver = this.#findWait(dest, now);
+    const receiver = this.#findSeries(dest, now);
     if (isExactRecord(body) && typeof body.in_reply_to === "number") {
-      if (receiver === undefined) this.#waits.set(dest, { replies: 1, until: now });
+      if (receiver === undefined) this.#seriesByNode.set(dest, { replies: 1, until: now });
       else receiver.replies += 1;
       return 0;
     }
@@ -49,15 +49,15 @@ export class RoundTrips {
     // loop. They also receive many replies, but do not wait for them.
     if (receiver !== undefined && receiver.replies <= MAX_INSTANT_REPLIES) receiver.replies = 0;
 
-    const sender = this.#findWait(src, now);
+    const sender = this.#findSeries(src, now);
     if (sender === undefined || sender.replies <= MAX_INSTANT_REPLIES || sender.replies > MAX_REPLIES)
       return 0;
     sender.until = now + milliseconds(ROUND_TRIP_MS);
     return ROUND_TRIP_MS;
   }
 
-  #findWait(node: string, now: Nanoseconds): Wait | undefined {
-    const wait = this.#waits.get(node);
-    return wait !== undefined && now <= wait.until ? wait : undefined;
+  #findSeries(node: string, now: Nanoseconds): Series | undefined {
+    const series = this.#seriesByNode.get(node);
+    return series !== undefined && now <= series.until ? series : undefined;
   }
 }

@@ -37,17 +37,17 @@ export const QUICK_RESTART_NS: Nanoseconds = milliseconds(1);
 export function aimFaults(kind: AimedKind, options: AimOptions): void {
   const { triggers, interval, random } = options;
   const isCrash = kind === "kill" || kind === "power-loss";
-  let isInForce = false;
+  let isActive = false;
 
-  const strike = (event: NodeEvent): boolean => {
+  const injectFault = (event: NodeEvent): boolean => {
     if (isCrash) {
       const downtime = random.choice([QUICK_RESTART_NS, drawDuration(options)]);
       return triggers.crash(kind, event, downtime);
     }
     // Skip this fault if the previous one is still active. The nemesis ends all network faults of a kind at
     // once, so they must not overlap.
-    if (isInForce) return false;
-    isInForce = true;
+    if (isActive) return false;
+    isActive = true;
     const target = random.choice([event.node, triggers.findBusiestNode() ?? event.node]);
     const steps = drawFault(kind, target, options);
     const { start, stop } = NEMESIS_OPERATIONS[kind];
@@ -55,7 +55,7 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
       triggers.interjectAfter(REACTION_NS + after, { f: phase === "start" ? start : stop, value });
     }
     triggers.runAfter(REACTION_NS + (steps.at(-1)?.after ?? 0), () => {
-      isInForce = false;
+      isActive = false;
     });
     return true;
   };
@@ -63,8 +63,8 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
   // Arm the next trigger even if the previous trigger has not fired, because its event may be rare.
   const armNext = (): void => {
     triggers.runAfter(Math.ceil(random.float() * 2 * interval), armNext);
-    const eventKind = isInForce ? undefined : drawEventKind(isCrash, options);
-    if (eventKind !== undefined) triggers.arm(eventKind, strike);
+    const eventKind = isActive ? undefined : drawEventKind(isCrash, options);
+    if (eventKind !== undefined) triggers.arm(eventKind, injectFault);
   };
   armNext();
   if (isCrash) restartAtChanges(kind, { ...options, random: random.split("changes") });
@@ -127,8 +127,8 @@ function drawFault(
   options: AimOptions,
 ): readonly FaultStep[] {
   const peers = options.nodes.filter((other) => other !== node);
-  const deaf: Grudge = new Map([[node, new Set(peers)]]);
-  const mute: Grudge = new Map(peers.map((peer) => [peer, new Set([node])]));
+  const blockIncoming: Grudge = new Map([[node, new Set(peers)]]);
+  const blockOutgoing: Grudge = new Map(peers.map((peer) => [peer, new Set([node])]));
   const startAndStop = (value: Datum, stopValue: Datum = null): readonly FaultStep[] => [
     { after: 0, phase: "start", value },
     { after: drawDuration(options), phase: "stop", value: stopValue },
@@ -137,9 +137,9 @@ function drawFault(
     case "pause":
       return startAndStop([node], [node]);
     case "partition":
-      return startAndStop(new Map([...deaf, ...mute]));
+      return startAndStop(new Map([...blockIncoming, ...blockOutgoing]));
     case "one-way":
-      return startAndStop(options.random.choice([deaf, mute]));
+      return startAndStop(options.random.choice([blockIncoming, blockOutgoing]));
     case "straggle":
       return drawStragglers(node, peers, options);
   }

@@ -55,7 +55,7 @@ test("the cut leaves a bare majority", async () => {
   expect(new Set(cuts.map(({ cutOff }) => cutOff.length))).toEqual(new Set([2]));
 });
 
-test("each run follows one sign: a new type, a change to the main type, or the busiest node", async () => {
+test("each run uses one heuristic: a new type, a change to the main type, or the busiest node", async () => {
   const nodes = ["n0", "n1", "n2", "n3"];
   // n0 is cut off first. Then n1 sends a rare type, n2 changes to the main type, and n3 floods.
   const behaviour: Behaviour = (request, self) => {

@@ -8,7 +8,7 @@ import { type Nanoseconds, NEMESIS_OPERATIONS } from "@gossip-glomers/trace";
 import { milliseconds } from "../vocabulary.ts";
 import { type AimOptions, REACTION_NS } from "./aimed-faults.ts";
 import { drawMinorityAround } from "./fault-targets.ts";
-import { type TakeoverSigns, Traffic } from "./traffic.ts";
+import { type TakeoverHeuristics, Traffic } from "./traffic.ts";
 import type { NodeEvent } from "./triggers.ts";
 
 /**
@@ -22,7 +22,7 @@ const GRACE_PERIODS_MS = [0, 0, 50, 50, 150, 400];
  * fire would always isolate a candidate before it became leader. `beginsMainType` is repeated to make it
  * likelier, because it marks the moment when a leader starts.
  */
-const SIGNS: readonly (keyof TakeoverSigns)[] = [
+const HEURISTICS: readonly (keyof TakeoverHeuristics)[] = [
   "becomesBusiest",
   "beginsNewType",
   "beginsMainType",
@@ -35,7 +35,7 @@ const SIGNS: readonly (keyof TakeoverSigns)[] = [
 export function moveCut({ triggers, nodes, interval, random }: AimOptions): void {
   const { start, stop } = NEMESIS_OPERATIONS.partition;
   const traffic = new Traffic(nodes);
-  const sign = random.split("sign").choice(SIGNS);
+  const heuristic = random.split("sign").choice(HEURISTICS);
   let cutOff: readonly string[] = [];
   /** The time of the partition's latest move. During a grace period, the move is still in the future. */
   let movedAt: Nanoseconds | undefined;
@@ -51,7 +51,7 @@ export function moveCut({ triggers, nodes, interval, random }: AimOptions): void
 
   function watchSend(event: NodeEvent): void {
     const { node, at, kind } = event;
-    const takesOver = traffic.recordSend(node, kind.type)[sign];
+    const takesOver = traffic.recordSend(node, kind.type)[heuristic];
     movedAt ??= at;
     if (at <= movedAt || cutOff.includes(node)) return;
 

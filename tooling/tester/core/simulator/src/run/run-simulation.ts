@@ -32,35 +32,9 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   const { clock, network } = config;
   const earlyEnd = config.endsAtFatalMistake === true ? new EarlyEnd() : null;
   const signal = joinSignals(config.signal, earlyEnd?.signal);
-  const {
-    cluster,
-    interpreter,
-    prober,
-    recorder,
-    nodeRecorder,
-    failedRequests,
-    startProgressReports,
-    shutDown,
-  } = createComponents(config, earlyEnd);
+  const components = createComponents(config, earlyEnd);
+  const { cluster, interpreter, recorder, nodeRecorder, failedRequests } = components;
   let stopTriggeredFaults = (): void => {};
-  const heal = () =>
-    unlessAborted(signal, () => interpreter.run(createRecoveryPhase({ ...config, recovery: 0 })));
-  const recover = async (): Promise<void> => {
-    const { finalPhase, hasShortRecovery = false, recovery = DEFAULT_RECOVERY_NS } = config;
-    const probe = finalPhase?.probe;
-    if (probe === undefined && !hasShortRecovery) {
-      return unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
-    }
-    await heal();
-    const deadline = clock.now() + recovery;
-    await unlessAborted(signal, () =>
-      config.isRealTime === true
-        ? sleep(clock, Math.max(0, Math.min(network.delaysEndAt, deadline) - clock.now()))
-        : waitForShortRecovery(config, recovery),
-    );
-    if (probe === undefined || hasShortRecovery || clock.now() >= deadline) return;
-    await unlessAborted(signal, () => prober.wait((askAll) => probe(askAll, recorder.history), deadline));
-  };
   const runPhases = async (): Promise<void> => {
     // Start the nodes in a new macrotask. Otherwise the caller's uncaught errors would be blamed on an
     // in-process node.
@@ -69,7 +43,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     await unlessAborted(signal, async () => config.ready?.());
     // Start the progress timer only after setup. With this timer pending, the virtual clock could not detect
     // a deadlock during setup.
-    startProgressReports();
+    components.startProgressReports();
     // Watch for exits only from now on. The cluster reports any earlier exit as a failed setup.
     if (earlyEnd !== null) {
       for (const node of config.nodes) void nodeRecorder.waitForExit(node).then(() => earlyEnd.noteExit());
@@ -83,7 +57,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     if (finalStages.length === 0) return;
     earlyEnd?.noteEndOfMainPhase(recorder.history);
     if (config.finalPhase !== undefined && config.finalPhase.keepsLatency !== true) network.calm();
-    await recover();
+    await runRecovery(config, components, signal);
     interpreter.addFinalThreads();
     for (const stage of finalStages) {
       await unlessAborted(signal, () => interpreter.run(stage(recorder.history, failedRequests.list())));
@@ -100,7 +74,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     if (!interrupted) fatalMistake = earlyEnd?.mistake ?? null;
   } finally {
     stopTriggeredFaults();
-    await shutDown();
+    await components.shutDown();
   }
   return {
     history: recorder.history,
@@ -110,6 +84,34 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   };
 }
 
+/**
+ * Heals all faults, and waits for the nodes to recover. By default the wait has a fixed length. It ends early if
+ * the run asks for a short recovery, or once a probe finds that the nodes have recovered.
+ */
+async function runRecovery(
+  config: SimulationConfig,
+  { interpreter, prober, recorder }: ReturnType<typeof createComponents>,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const { clock, network, finalPhase, hasShortRecovery = false, recovery = DEFAULT_RECOVERY_NS } = config;
+  const probe = finalPhase?.probe;
+  if (probe === undefined && !hasShortRecovery) {
+    return unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
+  }
+  await unlessAborted(signal, () => interpreter.run(createRecoveryPhase({ ...config, recovery: 0 })));
+  const deadline = clock.now() + recovery;
+  if (config.isRealTime === true) {
+    // Waiting costs real time, so wait only for the messages that faults have delayed.
+    const delaysEndAt = Math.min(network.delaysEndAt, deadline);
+    await unlessAborted(signal, () => sleep(clock, Math.max(0, delaysEndAt - clock.now())));
+  } else {
+    await unlessAborted(signal, () => waitForShortRecovery(config, recovery));
+  }
+  if (probe === undefined || hasShortRecovery || clock.now() >= deadline) return;
+  await unlessAborted(signal, () => prober.wait((askAll) => probe(askAll, recorder.history), deadline));
+}
+
+/** Lists the steps that start the nodes, send `init` and run the workload's setup. */
 function listBootSteps(
   cluster: Cluster,
   { clock, jitter }: SimulationConfig,

@@ -1,29 +1,29 @@
 import { expect, test } from "vitest";
-import { type TakeoverSigns, Traffic } from "./traffic.ts";
+import { type TakeoverHeuristics, Traffic } from "./traffic.ts";
 
 type Burst = readonly [node: string, type: string, count: number];
 
 /**
- * Returns the messages that trigger `sign`. For example, "n1 beat 7" is the seventh message in n1's burst.
+ * Returns the messages that trigger `heuristic`. For example, "n1 beat 7" is the seventh message in n1's burst.
  */
-function listSigns(sign: keyof TakeoverSigns, ...bursts: Burst[]): string[] {
+function listTriggers(heuristic: keyof TakeoverHeuristics, ...bursts: Burst[]): string[] {
   const traffic = new Traffic(["n0", "n1", "n2"]);
   const found: string[] = [];
   for (const [node, type, count] of bursts) {
     for (let number = 1; number <= count; number++) {
-      if (traffic.recordSend(node, type)[sign]) found.push(`${node} ${type} ${number}`);
+      if (traffic.recordSend(node, type)[heuristic]) found.push(`${node} ${type} ${number}`);
     }
   }
   return found;
 }
 
 test("a node becomes the busiest once, when it has sent the most of the recent messages", () => {
-  const found = listSigns("becomesBusiest", ["n0", "beat", 100], ["n1", "beat", 20], ["n2", "beat", 6]);
+  const found = listTriggers("becomesBusiest", ["n0", "beat", 100], ["n1", "beat", 20], ["n2", "beat", 6]);
   expect(found).toEqual(["n0 beat 1", "n1 beat 7"]);
 });
 
 test("a type is new if the node has not sent it recently, however rare it is", () => {
-  const found = listSigns(
+  const found = listTriggers(
     "beginsNewType",
     ["n0", "elect", 2],
     ["n0", "beat", 20],
@@ -35,6 +35,6 @@ test("a type is new if the node has not sent it recently, however rare it is", (
 });
 
 test("only a change to the most frequent type begins the main type", () => {
-  const found = listSigns("beginsMainType", ["n0", "beat", 20], ["n1", "elect", 2], ["n1", "beat", 2]);
+  const found = listTriggers("beginsMainType", ["n0", "beat", 20], ["n1", "elect", 2], ["n1", "beat", 2]);
   expect(found).toEqual(["n0 beat 1", "n1 beat 1"]);
 });

@@ -5,8 +5,8 @@ interface Send {
   readonly type: string | null;
 }
 
-/** Indications that the sender of a message is taking over as leader. */
-export interface TakeoverSigns {
+/** The results of three heuristics, each of which suggests that the sender of a message is taking over as leader. */
+export interface TakeoverHeuristics {
   /** The sender has just become the node with the highest count of recent messages. */
   readonly becomesBusiest: boolean;
   /** The sender has not sent this message type recently. For example, a candidate starts asking for votes. */
@@ -35,7 +35,7 @@ export class Traffic {
     this.#nodes = nodes;
   }
 
-  recordSend(node: string, type: string | null): TakeoverSigns {
+  recordSend(node: string, type: string | null): TakeoverHeuristics {
     const beginsNewType = !this.#recentSends.some((send) => send.node === node && send.type === type);
     this.#recentSends.push({ node, type });
     if (this.#recentSends.length > RECENT_SENDS_PER_NODE * this.#nodes.length) this.#recentSends.shift();

@@ -6,10 +6,10 @@
 
 /**
  * - `pure`: uses no clock, randomness or I/O, so a node gets the real one.
- * - `simulated`: a host replaces it. Of a simulated module, a host refuses the functions that it does not implement.
- * - `unsupported`: a host refuses it by name.
- * - `unsimulated`: isolated nodes treat it as unsupported. The hosts that hand out the real objects let it through,
- *   because it is often harmless. If it starts real I/O, they say so when the run fails.
+ * - `simulated`: a host replaces it. In a simulated module, the host refuses any function that it does not implement.
+ * - `unsupported`: every host refuses it.
+ * - `unsimulated`: isolated nodes treat it as unsupported. Hosts whose nodes share the real objects allow it,
+ *   because it is often harmless. If it starts real I/O and the run fails, they report that I/O.
  */
 export type ApiKind = "pure" | "simulated" | "unsupported" | "unsimulated";
 

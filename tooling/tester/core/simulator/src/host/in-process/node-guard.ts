@@ -19,7 +19,7 @@ import type { SimulatedGlobals } from "./simulated-globals.ts";
 import { type SimulatedModules, simulatedModules } from "./simulated-modules.ts";
 import { isLibraryTimer, SimulatedTimer } from "./timers.ts";
 
-/** The other methods of `console` print through these. */
+/** Muting these methods is enough, because the other methods of `console` print through them. */
 const CONSOLE_METHODS = ["log", "info", "debug", "warn", "error"] as const;
 
 const TIMER_STARTS = ["setTimeout", "setInterval", "setImmediate"] as const;
@@ -102,7 +102,7 @@ function redirectGlobals(): readonly Undo[] {
   ];
 }
 
-/** Node's streams continue in ticks, which would otherwise run outside the node that queued them. */
+/** Binds each `nextTick` callback to the node that queued it, because Node's streams continue in such callbacks. */
 function keepTicksInNode(owner: NodeJS.Process): Undo {
   const apply: Trap = (target, self, [callback, ...args]) =>
     Reflect.apply(target, self, [typeof callback === "function" ? bindToNode(callback) : callback, ...args]);
@@ -143,6 +143,7 @@ export function redirectBuiltins(): void {
   syncBuiltinESMExports();
 }
 
+/** Makes a module's unsupported functions throw when a node calls them, unless a package has added them. */
 function refuseUnsupported(module: string, exports: object): void {
   for (const key of listFunctions(module, exports, "unsupported")) {
     redirect(exports, key, () => {

@@ -44,12 +44,12 @@ export interface SimulatedGlobals extends Timers {
 
 type Log = (...parts: readonly unknown[]) => void;
 
-/** Takes the text of one call of the console, without its last newline. */
+/** Receives the text of one console call, without its final newline. */
 export type Print = (stream: "stdout" | "stderr", text: string) => void;
 
-/** Simulated nodes provide the optional members too. */
+/** The library's `Runtime`, with optional extensions that simulated nodes provide. */
 interface NodeRuntime extends Omit<Runtime, "send">, Pick<TimerLoop, "bindContext"> {
-  /** Takes the console's output. If it is missing, the output goes to `log`. */
+  /** Receives the console's output. If it is missing, the output goes to `log`. */
   readonly print?: Print;
   /** Like `now`, but no two readings are equal. */
   readClock?(): Nanoseconds;
