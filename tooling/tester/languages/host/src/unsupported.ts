@@ -1,7 +1,7 @@
 import { NeedsRealTime } from "@gossip-glomers/engine/data";
 
 /**
- * For a program that cannot even be built for virtual time.
+ * Creates the error for a program that cannot be built for virtual time.
  *
  * @param reason - one sentence
  */

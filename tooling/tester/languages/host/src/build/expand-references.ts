@@ -23,7 +23,7 @@ export function expandSettings<Program extends Settings>(program: Program): Prog
   return { ...program, args, env: Object.fromEntries(variables) };
 }
 
-/** For code that only inspects a command, and must not fail. A variable that is not set stays a reference. */
+/** Like `expandReferences`, but leaves a reference to an unset variable as it is. Use it only to inspect a command. */
 export function expandIfSet(text: string): string {
   return mapPieces(
     text,

@@ -21,13 +21,13 @@ export function createCopyRoot(): string {
 function createParent(): string {
   // `mkdtemp` gives access only to the owner.
   const folder = realpathSync(mkdtempSync(join(tmpdir(), RunFolders.PREFIX)));
-  process.once("exit", () => ifAccessible(() => deleteBriefly(folder)));
+  process.once("exit", () => ifAccessible(() => deleteWithinTimeLimit(folder)));
   deleteAfterExit(folder);
   return folder;
 }
 
-/** Leaves the rest to the cleanup shell after a while, because many copies of a large folder would delay the exit. */
-function deleteBriefly(folder: string): void {
+/** Deletes copies until the time limit, so that the exit is not delayed. The cleanup shell deletes the rest. */
+function deleteWithinTimeLimit(folder: string): void {
   const deadline = performance.now() + MAX_EXIT_DELAY_MS;
   for (const name of readdirSync(folder)) {
     if (performance.now() > deadline) return;

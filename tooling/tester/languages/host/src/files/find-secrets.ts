@@ -1,4 +1,4 @@
-/** Finds the values that a node may have read from its surroundings, and that a report must not show. */
+/** Finds the values that a node may have read from its environment or from `.env` files, and that a report must not show. */
 import { parseEnv } from "node:util";
 import type { Secret, Variables } from "@gossip-glomers/trace";
 import { listAncestors, listEntries } from "@gossip-glomers/trace/file-system";
@@ -23,7 +23,7 @@ export function findSecrets(folders: readonly string[], env: Variables = {}): re
   return [...secrets, ...secrets.flatMap(listConfidentialParts)];
 }
 
-/** A node may split a private key into lines, or parse a URL. */
+/** Lists a secret's lines and its URL password, because a node may split a private key or parse a URL. */
 function listConfidentialParts({ name, value }: Secret): readonly Secret[] {
   const parts = [...value.split(/\r?\n/), URL.parse(value)?.password].filter((part) => part !== value);
   return parts.flatMap((part) => listSecrets({ [name]: part }));

@@ -1,3 +1,7 @@
+/**
+ * Reads a program's source files for builds and reports. `withFileReader` redirects these reads, so that a server
+ * which generates code can be rebuilt from a copy of the user's folder.
+ */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";

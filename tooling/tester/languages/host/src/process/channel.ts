@@ -1,6 +1,9 @@
 /**
  * The simulator's connection to one process. We use FIFOs, because the pipes from `spawn` cannot be read
  * synchronously.
+ *
+ * A blocking read cannot time out. So the keeper writes periodic *ticks* to the reply pipe (see `keeper.ts`), and we
+ * measure waits by counting them.
  */
 import { closeSync, writeSync } from "node:fs";
 import { readCpuMs } from "../thread-timer.ts";
@@ -15,6 +18,7 @@ const MAX_ASLEEP_TICKS = 2 * TICKS_PER_SECOND;
 /** Allows one more read after a process ends, in case it replied just before exiting. */
 const MAX_ENDED_TICKS = 2;
 
+/** How long an interrupted process gets to report its final effects. */
 const LAST_WORDS_TICKS = 2 * TICKS_PER_SECOND;
 
 /**
@@ -24,6 +28,7 @@ const LAST_WORDS_TICKS = 2 * TICKS_PER_SECOND;
 export class ProcessLost extends Error {
   override readonly name: string = "ProcessLost";
   readonly state: "unresponsive" | "ended";
+  /** The effects that the process reported when it was interrupted, such as its stack frames. */
   readonly lastWords: readonly Effect[];
 
   constructor(state: "unresponsive" | "ended", lastWords: readonly Effect[] = []) {

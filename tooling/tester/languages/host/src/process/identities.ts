@@ -1,3 +1,4 @@
+/** Derives the seed and the PID that each forked node sees from the run's seed, so that runs are reproducible. */
 import type { SimulatedSystem } from "../simulation/simulated-process.ts";
 import type { Identity } from "./fork-server.ts";
 
@@ -5,7 +6,7 @@ const MIN_PID = 1_000;
 /** The range of a run's first PID. Leaves room for later PIDs below Linux's limit of 2²². */
 const FIRST_PIDS = 3_000_000;
 
-/** Returns the identities for the processes of one run. As on a real machine, no two have the same id. */
+/** Returns a function that assigns identities within one run. As on a real machine, no two PIDs are equal. */
 export function createIdentities(): (system: SimulatedSystem) => Identity {
   let processCount = 0;
   return ({ random, sharedRandom }) => {

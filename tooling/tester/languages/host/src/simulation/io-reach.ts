@@ -1,5 +1,5 @@
 /**
- * What the nodes' I/O would touch if they ran as real processes.
+ * The widest scope that the nodes' I/O would touch if they ran as real processes.
  *
  * - `none`: only stdin, stdout and stderr.
  * - `own`: a path in their working directory or home folder, or a listening socket.
@@ -7,7 +7,7 @@
  */
 export type IoReach = "none" | "own" | "machine";
 
-/** A copy of the user's folder links to `node_modules`, so a process would reach the real files there. */
+/** Whether a path is in `node_modules`. A copy of the user's folder only links to it, so writes reach the real files. */
 export function isInPackages(path: string): boolean {
   return `${path}/`.includes("/node_modules/");
 }

@@ -203,7 +203,7 @@ export class MemoryDisk {
   }
 
   truncate(file: FileInode, size: number): void {
-    // So large a change is written back at once, so nothing needs the bytes that it removes.
+    // A very large truncation is synced at once, so we need not copy the removed bytes for an undo.
     this.#copyOriginal(file, file.size - size > MAX_UNSYNCED_BYTES ? size : file.size);
     const oldSize = file.size;
     const oldBytes = file.buffer.slice(size, oldSize);
@@ -374,7 +374,7 @@ function countStoredBytes({ original, size }: FileInode): number {
   return original === undefined ? size : 0;
 }
 
-/** Skips a real file that the node only moved here. It belongs to the user, and is no result of the run. */
+/** Skips a real file that the node only moved here. It belongs to the user, and is not a result of the run. */
 function copyFiles(directory: DirectoryInode, prefix: string): SavedFile[] {
   return [...directory.entries].flatMap(([name, inode]) => {
     if (inode.kind === "directory") return copyFiles(inode, `${prefix}${name}/`);

@@ -14,7 +14,7 @@ import { type Nanoseconds, NS_PER_MS } from "@gossip-glomers/trace";
  * The cooldown after a pause, as a multiple of the pause's length. Requests can queue up while a paused
  * thread holds a lock. Without a cooldown to clear that backlog, even a correct node would time out.
  */
-const REST_PER_PAUSE = 3;
+const COOLDOWN_PER_PAUSE = 3;
 
 /**
  * Favours early pauses, because most handlers take few steps. Step `k` has the weight `1 / (k + STEP_BIAS)`.
@@ -48,8 +48,9 @@ export class PreemptionSchedule {
    * Pauses are allowed only after this time. The initial value protects node setup at time 0, because a pause
    * during setup would delay all operations.
    */
-  #restsUntil: Nanoseconds = 0;
-  #extraRestsUntil: Nanoseconds = 0;
+  #cooldownEnd: Nanoseconds = 0;
+  /** The same for the pauses from `planExtra`. */
+  #extraCooldownEnd: Nanoseconds = 0;
   #extraPlannedAt: Nanoseconds | null = null;
   #lastResumedAt: Nanoseconds = 0;
   #resumesInSeries = 0;
@@ -63,7 +64,7 @@ export class PreemptionSchedule {
   /** Called when the program resumes. Plans the next pause, or returns null if pausing is not allowed now. */
   plan(now: Nanoseconds, siteCount: number): PlannedPause | null {
     this.#noteResume(now);
-    if (this.#maxPauseMs === 0 || this.#isSpinning || now <= this.#restsUntil) return null;
+    if (this.#maxPauseMs === 0 || this.#isSpinning || now <= this.#cooldownEnd) return null;
     const random = this.#random.split(String(now));
     // Pick `steps` by rejection sampling. A direct formula would need `Math.pow`, and its rounding may vary
     // between JavaScript engines.
@@ -75,11 +76,11 @@ export class PreemptionSchedule {
 
   /**
    * Plans a pause that the program asks for, and returns its length, or null if it is not allowed now. Such
-   * pauses have their own cooldown, because a busy node spends most of its time in that of the random pauses.
+   * pauses have their own cooldown, because a busy node is nearly always in the random pauses' cooldown.
    */
   planExtra(now: Nanoseconds): number | null {
-    if (this.#isSpinning || now <= this.#extraRestsUntil) return null;
-    this.#extraRestsUntil = now + (1 + REST_PER_PAUSE) * this.#maxPauseMs * NS_PER_MS;
+    if (this.#isSpinning || now <= this.#extraCooldownEnd) return null;
+    this.#extraCooldownEnd = now + (1 + COOLDOWN_PER_PAUSE) * this.#maxPauseMs * NS_PER_MS;
     this.#extraPlannedAt = now;
     return this.#maxPauseMs;
   }
@@ -94,9 +95,10 @@ export class PreemptionSchedule {
     this.#lastResumedAt = now;
   }
 
+  /** Starts the cooldown after a pause. */
   notePause(start: Nanoseconds, pauseMs: number): void {
     // An extra pause must not crowd out the random ones, which find all other races.
     if (start === this.#extraPlannedAt) return;
-    this.#restsUntil = start + (1 + REST_PER_PAUSE) * pauseMs * NS_PER_MS;
+    this.#cooldownEnd = start + (1 + COOLDOWN_PER_PAUSE) * pauseMs * NS_PER_MS;
   }
 }

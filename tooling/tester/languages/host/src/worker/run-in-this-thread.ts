@@ -6,7 +6,7 @@ import { type RunConfig, type RunOutcome, runAndJudge } from "@gossip-glomers/en
 import type { LoadedProgram } from "../loaded-program.ts";
 import type { RunEnd } from "./worker-protocol.ts";
 
-/** The default, which a worker has. Test runners raise it. */
+/** Node's default, which workers use. We restore it during a run, because test runners raise it. */
 const STACK_TRACE_LIMIT = 10;
 
 /** The listeners that are switched off: the thread's own during a run, and the nodes' between runs. */

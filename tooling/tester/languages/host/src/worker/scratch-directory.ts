@@ -1,8 +1,8 @@
 /**
- * Keeps a server with Node's real modules out of the user's folder.
+ * Keeps a server that uses Node's real modules, such as `fs`, from changing the user's folder.
  *
  * A native addon or a child process resolves a relative path against the working directory, which all threads
- * of a process share. So the whole process moves to a scratch folder, and such servers take turns. Their I/O
+ * of a process share. So the whole process moves to a scratch folder, and only one such server runs at a time. Their I/O
  * can outlast a run, so the process moves back only after their workers have ended.
  */
 import { constants, cpSync, lstatSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
@@ -21,8 +21,8 @@ export interface ProjectCopier {
   readonly plan?: CopyPlan | undefined;
 }
 
-/** The right to change the working directory. */
-export interface Turn {
+/** The exclusive right to change the process's working directory. Its holder loads or runs one server. */
+export interface DirectoryLock {
   /** Registers a worker that will run the server's code. */
   adopt(worker: SimulationWorker): void;
   /**
@@ -30,7 +30,7 @@ export interface Turn {
    * and may remember both folders, so both outlive the runs.
    */
   enterForLoad(): string;
-  /** Moves to an unchanged copy of that folder, so that a run sees what the packages wrote, but no earlier run. */
+  /** Moves to a fresh copy of that folder. A run then sees the files written during the load, but not an earlier run's. */
   enterForRun(): void;
 }
 
@@ -41,44 +41,48 @@ interface Project {
 }
 
 /** The workers and project copies that were created since the process left the user's folder. */
-interface Absence {
+interface ScratchSession {
   readonly userDirectory: string;
   readonly workers: Set<SimulationWorker>;
   readonly projects: Map<ProjectCopier, Project>;
-  /** `stamp` describes this copy and its source, as they were before the run. */
+  /** The latest run's copy. `stamp` fingerprints that copy and its source, as they were before the run. */
   latestRun?: { readonly root: string; readonly stamp: string };
 }
 
-let absence: Absence | null = null;
-let lastTurn: Promise<unknown> = Promise.resolve();
+let session: ScratchSession | null = null;
+let queueTail: Promise<unknown> = Promise.resolve();
 
-/** Use this instead of `process.cwd()` in code that may run while a server has its turn. */
+/** Use this instead of `process.cwd()` in code that may run while a server holds the lock. */
 export function getUserDirectory(): string {
-  return absence?.userDirectory ?? process.cwd();
+  return session?.userDirectory ?? process.cwd();
 }
 
+/** Waits for the lock, and then runs `work`. Copies the project on first use. */
 export function withScratchDirectory<Result>(
   copier: ProjectCopier,
-  work: (turn: Turn) => Promise<Result>,
+  work: (lock: DirectoryLock) => Promise<Result>,
 ): Promise<Result> {
   return enqueue(async () => {
-    absence ??= { userDirectory: process.cwd(), workers: new Set(), projects: new Map() };
-    const project = absence.projects.get(copier) ?? (await createProject(copier));
-    absence.projects.set(copier, project);
-    return work(createTurn(absence, project));
+    session ??= { userDirectory: process.cwd(), workers: new Set(), projects: new Map() };
+    const project = session.projects.get(copier) ?? (await createProject(copier));
+    session.projects.set(copier, project);
+    return work(createLock(session, project));
   });
 }
 
-/** Call this before code of the user's runs in this thread. A process that is about to exit need not. */
+/**
+ * Ends the servers' workers, restores the working directory and deletes the copies. Call this before the user's code
+ * runs in this thread. A process that is about to exit need not call it.
+ */
 export async function returnToUserDirectory(): Promise<void> {
-  if (absence === null) return;
+  if (session === null) return;
   await enqueue(async () => {
-    if (absence === null) return;
-    const { userDirectory, workers, projects, latestRun } = absence;
+    if (session === null) return;
+    const { userDirectory, workers, projects, latestRun } = session;
     await Promise.all([...workers].map((worker) => worker.endAndWait()));
     process.chdir(userDirectory);
     setCopyRoot("");
-    absence = null;
+    session = null;
     removeCopy(latestRun?.root);
     for (const { folders, root } of projects.values()) {
       folders.remove();
@@ -87,9 +91,10 @@ export async function returnToUserDirectory(): Promise<void> {
   });
 }
 
+/** Runs `work` after all earlier work has settled. */
 function enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
-  const result = lastTurn.then(work);
-  lastTurn = Promise.allSettled([result]);
+  const result = queueTail.then(work);
+  queueTail = Promise.allSettled([result]);
   return result;
 }
 
@@ -104,7 +109,7 @@ function removeCopy(root: string | undefined): void {
   if (root !== undefined) ifAccessible(() => rmSync(root, { recursive: true }));
 }
 
-function createTurn(current: Absence, { folders, root, workingDirectory }: Project): Turn {
+function createLock(current: ScratchSession, { folders, root, workingDirectory }: Project): DirectoryLock {
   return {
     adopt: (worker) => void current.workers.add(worker),
     enterForLoad() {

@@ -1,5 +1,5 @@
 /**
- * The inside of a worker: a thread that simulates runs of one program, one job at a time.
+ * The code that runs inside a worker thread. A worker simulates runs of one program, one job at a time.
  *
  * Programs run in a separate thread so that `simulation-worker.ts` can terminate one that loops forever or
  * exhausts its memory.
@@ -225,7 +225,7 @@ function runUntimed<Result>(work: () => Result): Result {
   return result;
 }
 
-/** Loading a server runs its module, which may throw, hang or print. */
+/** Replaces the worker's program. Loading a server runs user code, so we supervise it and report the result. */
 async function load(program: LoadableProgram, loadProgram: () => Promise<LoadedProgram>): Promise<void> {
   const earlier = loaded;
   loaded = earlier?.replace?.(program) ?? null;
