@@ -1,7 +1,7 @@
 /**
  * Repeats an operation until its result is acceptable, like Jepsen's `until-ok`, but with a deadline. Such an
- * operation is a *question*, and an acceptable result *settles* it. For example, a final read is retried until it
- * succeeds.
+ * operation is a *question*, and an acceptable result *settles* it. For example, a final read is retried
+ * until it succeeds.
  */
 import type { Nanoseconds, Operation } from "@gossip-glomers/trace";
 import type { Random } from "../random/random.ts";

@@ -1,4 +1,7 @@
-/** The settings of a run that a host passes to our library. A node that does not use the library can ignore them. */
+/**
+ * The settings of a run that a host passes to our library. A node that does not use the library can ignore
+ * them.
+ */
 
 export interface LibrarySettings {
   /** The clients' timeout, if it exceeds the 5 s after which the library drops a reply by default. */

@@ -199,7 +199,10 @@ function createImpairmentHandlers({ network, nodes, impairment }: NemesisConfig)
   };
 }
 
-/** Blocks a grudge's links. A grudge is Jepsen's term for a map from each receiver to the senders that it ignores. */
+/**
+ * Blocks a grudge's links. A grudge is Jepsen's term for a map from each receiver to the senders that it
+ * ignores.
+ */
 function applyGrudge(
   network: NemesisConfig["network"],
   grudge: Grudge,

@@ -85,8 +85,8 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
 }
 
 /**
- * Heals all faults, and waits for the nodes to recover. By default the wait has a fixed length. It ends early if
- * the run asks for a short recovery, or once a probe finds that the nodes have recovered.
+ * Heals all faults, and waits for the nodes to recover. By default the wait has a fixed length. It ends early
+ * if the run asks for a short recovery, or once a probe finds that the nodes have recovered.
  */
 async function runRecovery(
   config: SimulationConfig,

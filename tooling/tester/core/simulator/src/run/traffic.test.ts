@@ -4,7 +4,8 @@ import { type TakeoverHeuristics, Traffic } from "./traffic.ts";
 type Burst = readonly [node: string, type: string, count: number];
 
 /**
- * Returns the messages that trigger `heuristic`. For example, "n1 beat 7" is the seventh message in n1's burst.
+ * Returns the messages that trigger `heuristic`. For example, "n1 beat 7" is the seventh message in n1's
+ * burst.
  */
 function listTriggers(heuristic: keyof TakeoverHeuristics, ...bursts: Burst[]): string[] {
   const traffic = new Traffic(["n0", "n1", "n2"]);

@@ -5,7 +5,10 @@ interface Send {
   readonly type: string | null;
 }
 
-/** The results of three heuristics, each of which suggests that the sender of a message is taking over as leader. */
+/**
+ * The results of three heuristics, each of which suggests that the sender of a message is taking over as
+ * leader.
+ */
 export interface TakeoverHeuristics {
   /** The sender has just become the node with the highest count of recent messages. */
   readonly becomesBusiest: boolean;

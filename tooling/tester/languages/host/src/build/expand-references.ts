@@ -23,7 +23,10 @@ export function expandSettings<Program extends Settings>(program: Program): Prog
   return { ...program, args, env: Object.fromEntries(variables) };
 }
 
-/** Like `expandReferences`, but leaves a reference to an unset variable as it is. Use it only to inspect a command. */
+/**
+ * Like `expandReferences`, but leaves a reference to an unset variable as it is. Use it only to inspect a
+ * command.
+ */
 export function expandIfSet(text: string): string {
   return mapPieces(
     text,

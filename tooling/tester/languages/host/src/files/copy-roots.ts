@@ -26,7 +26,9 @@ function createParent(): string {
   return folder;
 }
 
-/** Deletes copies until the time limit, so that the exit is not delayed. The cleanup shell deletes the rest. */
+/**
+ * Deletes copies until the time limit, so that the exit is not delayed. The cleanup shell deletes the rest.
+ */
 function deleteWithinTimeLimit(folder: string): void {
   const deadline = performance.now() + MAX_EXIT_DELAY_MS;
   for (const name of readdirSync(folder)) {

@@ -1,4 +1,7 @@
-/** Finds the values that a node may have read from its environment or from `.env` files, and that a report must not show. */
+/**
+ * Finds the values that a node may have read from its environment or from `.env` files, and that a report
+ * must not show.
+ */
 import { parseEnv } from "node:util";
 import type { Secret, Variables } from "@gossip-glomers/trace";
 import { listAncestors, listEntries } from "@gossip-glomers/trace/file-system";

@@ -1,6 +1,6 @@
 /**
- * Reads a program's source files for builds and reports. `withFileReader` redirects these reads, so that a server
- * which generates code can be rebuilt from a copy of the user's folder.
+ * Reads a program's source files for builds and reports. `withFileReader` redirects these reads, so that a
+ * server which generates code can be rebuilt from a copy of the user's folder.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { isUtf8 } from "node:buffer";

@@ -2,8 +2,8 @@
  * The simulator's connection to one process. We use FIFOs, because the pipes from `spawn` cannot be read
  * synchronously.
  *
- * A blocking read cannot time out. So the keeper writes periodic *ticks* to the reply pipe (see `keeper.ts`), and we
- * measure waits by counting them.
+ * A blocking read cannot time out. So the keeper writes periodic *ticks* to the reply pipe (see `keeper.ts`),
+ * and we measure waits by counting them.
  */
 import { closeSync, writeSync } from "node:fs";
 import { readCpuMs } from "../thread-timer.ts";

@@ -1,4 +1,6 @@
-/** Derives the seed and the PID that each forked node sees from the run's seed, so that runs are reproducible. */
+/**
+ * Derives the seed and the PID that each forked node sees from the run's seed, so that runs are reproducible.
+ */
 import type { SimulatedSystem } from "../simulation/simulated-process.ts";
 import type { Identity } from "./fork-server.ts";
 

@@ -1,8 +1,9 @@
 /**
  * Tracks each call of a user function while it runs. `drafts.ts` defines the terms.
  *
- * A background loop runs for as long as the node does, but a listing should show only one iteration. So a call
- * also tracks its *open-ended* loop, such as `while (true)`, and decides where one tick of that loop ends.
+ * A background loop runs for as long as the node does, but a listing should show only one iteration. So a
+ * call also tracks its *open-ended* loop, such as `while (true)`, and decides where one tick of that loop
+ * ends.
  */
 import {
   type Draft,
@@ -31,7 +32,9 @@ export interface Passes {
   waitCount: number;
 }
 
-/** Maps a call's record back to the running call, if that call is in an open-ended loop or was made from one. */
+/**
+ * Maps a call's record back to the running call, if that call is in an open-ended loop or was made from one.
+ */
 const callsInLoops = new WeakMap<DraftCall, RunningCall>();
 
 export class RunningCall {
@@ -108,8 +111,9 @@ export class RunningCall {
   }
 
   /**
-   * Returns the call stack from the outermost open-ended loop down to this call, or nothing if there is no such
-   * loop. The stack ends at a caller that has moved on, because that caller no longer waits for this call.
+   * Returns the call stack from the outermost open-ended loop down to this call, or nothing if there is no
+   * such loop. The stack ends at a caller that has moved on, because that caller no longer waits for this
+   * call.
    */
   listStackFromLoop(): RunningCall[] {
     const stack: RunningCall[] = [];
@@ -143,7 +147,8 @@ export class RunningCall {
     if (latest.hasSent || latest.statement.action === "lock") return true;
 
     if (header === undefined) {
-      // Setup code may run a first tick directly. If the call has used state, its first wait is part of that work.
+      // Setup code may run a first tick directly. If the call has used state, its first wait is part of that
+      // work.
       const isFirstTick = isWokenByTimer && this.#firstSetupAccess?.segment === latest.segment;
       return !this.#servesNode || isFirstTick;
     }

@@ -1,5 +1,6 @@
 /**
- * Finds the write that lost data, when a message lacks a value or reports too low a total. There are three cases:
+ * Finds the write that lost data, when a message lacks a value or reports too low a total. There are three
+ * cases:
  *
  * - `erases`: a read lacks a value, and an assignment dropped it from the state that the read returned.
  * - `removes`: another message, such as gossip, lacks the value, because a write removed it from a queue.
@@ -42,8 +43,8 @@ function label(write: DraftLine | undefined, damage: NonNullable<DraftLine["dama
 }
 
 /**
- * Finds the last write that removed a value from the entry that the sender read, such as one peer's queue. Matches
- * state by object and key, because a queue is often changed through a loop variable or a parameter.
+ * Finds the last write that removed a value from the entry that the sender read, such as one peer's queue.
+ * Matches state by object and key, because a queue is often changed through a loop variable or a parameter.
  */
 function findRemoval(value: string, sender: DraftLine, readers: readonly DraftLine[]): DraftLine | undefined {
   const reads = readers.flatMap(({ accesses = [] }) => accesses);

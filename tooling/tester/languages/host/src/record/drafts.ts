@@ -3,9 +3,10 @@
  *
  * - An *execution* is one unit of a node's work: the handling of one message, or one *tick* of a timer or a
  *   background loop. A `Draft` is an execution that is still being recorded.
- * - A *visit* is one run of one statement, and is recorded as a `DraftLine`. Its `order` is a logical timestamp,
- *   from a counter that all nodes share.
- * - A *wakeup* is everything that a process runs after a timer fires or input arrives, until it is idle again.
+ * - A *visit* is one run of one statement, and is recorded as a `DraftLine`. Its `order` is a logical
+ *   timestamp, from a counter that all nodes share.
+ * - A *wakeup* is everything that a process runs after a timer fires or input arrives, until it is idle
+ *   again.
  * - A *segment* is a part of a wakeup in which one thread runs without waiting.
  * - A *pass* is one iteration of any loop. A *turn* is one iteration of a worker loop (see `turns.ts`).
  * - *Plumbing* is code that only reads, dispatches or forwards messages. Listings hide it.
@@ -81,8 +82,8 @@ export interface Access {
 /**
  * One visit of a statement. `ExecutedLine` documents the fields that are copied to the stored execution.
  *
- * A run has up to millions of visits, so their arrays grow by `concat`: the first `push` would reserve room for
- * 17 elements.
+ * A run has up to millions of visits, so their arrays grow by `concat`: the first `push` would reserve room
+ * for 17 elements.
  */
 export interface DraftLine {
   readonly statement: Statement;

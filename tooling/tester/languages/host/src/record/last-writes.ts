@@ -26,8 +26,8 @@ export function labelLastWrites(run: RunRecords, relevance: Relevance): Draft[] 
 }
 
 /**
- * Whether the write alone decided the value that was read. A write that only adds to a set or a sum did not, so it
- * is no more to blame than the earlier writes.
+ * Whether the write alone decided the value that was read. A write that only adds to a set or a sum did not,
+ * so it is no more to blame than the earlier writes.
  */
 function determines(write: Access, read: Access): boolean {
   return contains(write, read) && !isRelative(write);

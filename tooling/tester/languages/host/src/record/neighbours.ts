@@ -1,7 +1,7 @@
 /**
- * Samples the executions around a *story*, which is the set of executions directly involved in a failure. With the
- * sample, a report can follow a value beyond the messages that it cites. A run has thousands of executions, but
- * they take only a few distinct paths through the code, so a few per path are enough.
+ * Samples the executions around a *story*, which is the set of executions directly involved in a failure.
+ * With the sample, a report can follow a value beyond the messages that it cites. A run has thousands of
+ * executions, but they take only a few distinct paths through the code, so a few per path are enough.
  */
 import { countBefore } from "@gossip-glomers/trace";
 import type { Draft } from "./drafts.ts";

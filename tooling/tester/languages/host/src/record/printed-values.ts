@@ -1,6 +1,6 @@
 /**
- * Infers what a line did from the values that it printed. A recording keeps only the text of each value, such as
- * `[1, 2, …8 more]`, so these functions compare texts and allow for truncation.
+ * Infers what a line did from the values that it printed. A recording keeps only the text of each value, such
+ * as `[1, 2, …8 more]`, so these functions compare texts and allow for truncation.
  */
 import { isSameText } from "@gossip-glomers/trace";
 import type { DraftLine, RunRecords } from "./drafts.ts";

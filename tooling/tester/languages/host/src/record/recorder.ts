@@ -1,7 +1,8 @@
 /**
  * Records what a program does in one run, and selects the executions that explain a failure.
  *
- * The original run is not recorded. If it fails, it is replayed with a recorder. `drafts.ts` defines the terms.
+ * The original run is not recorded. If it fails, it is replayed with a recorder. `drafts.ts` defines the
+ * terms.
  */
 import {
   type Execution,
@@ -162,11 +163,11 @@ export class Recorder {
   }
 
   /**
-   * Returns the executions that a report needs, and labels their lines with what the analyses found. Call this
-   * once, after the run.
+   * Returns the executions that a report needs, and labels their lines with what the analyses found. Call
+   * this once, after the run.
    *
-   * The executions that are directly involved in the failure are the *story*. If the report traces a value, the
-   * result also contains a sample of the executions around the story.
+   * The executions that are directly involved in the failure are the *story*. If the report traces a value,
+   * the result also contains a sample of the executions around the story.
    */
   select(selection: Selection): Execution[] {
     const { followed, wrong, blamedNode } = selection;
@@ -200,7 +201,9 @@ export class Recorder {
     }
   }
 
-  /** Marks and returns the lines that stalled, failed to register a handler, delayed a value or printed text. */
+  /**
+   * Marks and returns the lines that stalled, failed to register a handler, delayed a value or printed text.
+   */
   #markSymptoms({ wait, missingHandler, delay, printer }: Selection): DraftLine[] {
     const lines = [
       wait && this.#markStall(wait),
@@ -233,8 +236,8 @@ export class Recorder {
   }
 
   /**
-   * Finds the executions that explain what `draft` sent: those that stopped it from resending a value, the tick
-   * that could have resent it, and those that wrote the state behind a followed message.
+   * Finds the executions that explain what `draft` sent: those that stopped it from resending a value, the
+   * tick that could have resent it, and those that wrote the state behind a followed message.
    */
   #findRelated(draft: Draft, selection: Selection, origins: Origins): Draft[] {
     const related = this.#markStops(draft, selection.lastAttempt).map((stop) => stop.draft);
@@ -245,7 +248,10 @@ export class Recorder {
     return [...related, ...this.#follow(sender, origins).map((origin) => origin.draft)];
   }
 
-  /** Labels and returns the worker turns that may have lost the data, and the writes that the wrong reply read. */
+  /**
+   * Labels and returns the worker turns that may have lost the data, and the writes that the wrong reply
+   * read.
+   */
   #labelSuspects(story: readonly Draft[], wrong: ReadonlySet<number>): Draft[] {
     const run = this.#records;
     const replier = [...wrong].map((id) => run.messages.get(id)?.src ?? "").find(isNode);
@@ -255,8 +261,8 @@ export class Recorder {
   }
 
   /**
-   * Drops the lines that an execution ran after the wrong reply. They cannot have caused it, and may serve other
-   * requests.
+   * Drops the lines that an execution ran after the wrong reply. They cannot have caused it, and may serve
+   * other requests.
    */
   #endAtReply(story: readonly Draft[], wrong: ReadonlySet<number> | undefined): void {
     const senders = story.flatMap(({ lines }) =>

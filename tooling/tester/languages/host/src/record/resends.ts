@@ -1,9 +1,9 @@
 /**
- * Finds the writes that stopped a node from resending a lost value. A typical bug marks the value as acknowledged,
- * or advances a cursor past it, although the peer never received it.
+ * Finds the writes that stopped a node from resending a lost value. A typical bug marks the value as
+ * acknowledged, or advances a cursor past it, although the peer never received it.
  *
- * The *last attempt* is the last message in which the node sent the value. A *stop* is a later write to the state
- * from which that message was built.
+ * The *last attempt* is the last message in which the node sent the value. A *stop* is a later write to the
+ * state from which that message was built.
  */
 import { isNode, type SendEvent } from "@gossip-glomers/trace";
 import { contains, hasKey, isWrite } from "./accesses.ts";
@@ -18,9 +18,9 @@ interface Confirmation {
 }
 
 /**
- * Finds the stops that a peer's message caused. Prefers the first write that added the value to a collection or
- * removed it. Otherwise returns the writes to numbers, such as a cursor, that the sending code read in its next
- * round.
+ * Finds the stops that a peer's message caused. Prefers the first write that added the value to a collection
+ * or removed it. Otherwise returns the writes to numbers, such as a cursor, that the sending code read in its
+ * next round.
  *
  * @param attempt - the lines that ran up to `sender`, which sent the value for the last time
  */

@@ -1,6 +1,6 @@
 /**
- * Limits the recording of a loop that waits, such as a retry loop. We drop whole passes, so that the remaining
- * lines really ran together. `surplus-visits.ts` limits the loops that do not wait.
+ * Limits the recording of a loop that waits, such as a retry loop. We drop whole passes, so that the
+ * remaining lines really ran together. `surplus-visits.ts` limits the loops that do not wait.
  */
 import type { Passes, RunningCall } from "./calls.ts";
 import {
@@ -45,7 +45,9 @@ function createPasses(): Passes {
   return { headers: [], waitCount: 0 };
 }
 
-/** Resets the loops that ran inside a pass. Otherwise their last pass would seem to extend into the next one. */
+/**
+ * Resets the loops that ran inside a pass. Otherwise their last pass would seem to extend into the next one.
+ */
 function forgetInnerLoops(passesByLoop: Map<Statement, Passes>, outerHeader: DraftLine): void {
   for (const [loop, { headers }] of passesByLoop) {
     if (headers.some(({ order }) => order > outerHeader.order)) passesByLoop.delete(loop);
@@ -84,9 +86,9 @@ function dropPass(headers: readonly DraftLine[], run: RunRecords): void {
 }
 
 /**
- * Counts a pass that waited, and returns the loop's total in its execution. A handler may run one retry loop per
- * peer, and the recording would grow with the cluster if each had a limit of its own. Loops that began later may
- * be nested in this one, so their totals start again.
+ * Counts a pass that waited, and returns the loop's total in its execution. A handler may run one retry loop
+ * per peer, and the recording would grow with the cluster if each had a limit of its own. Loops that began
+ * later may be nested in this one, so their totals start again.
  */
 function countSharedPass({ draft, statement }: DraftLine): number {
   draft.passCounts ??= new Map();

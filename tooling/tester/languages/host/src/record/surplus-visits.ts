@@ -1,6 +1,6 @@
 /**
- * Limits the recording of a loop that does not wait. A visit beyond `MAX_VISITS_PER_LINE` is *surplus*, and the
- * statement's next visit replaces it. `surplus-passes.ts` limits the loops that wait.
+ * Limits the recording of a loop that does not wait. A visit beyond `MAX_VISITS_PER_LINE` is *surplus*, and
+ * the statement's next visit replaces it. `surplus-passes.ts` limits the loops that wait.
  *
  * This code may run millions of times for one message, so it edits the list of lines in place, and creates no
  * closures.
@@ -12,8 +12,8 @@ import { holdsFailingValue } from "./printed-values.ts";
 
 /**
  * Keeps only the latest visit once a line exceeds its limit. The latest matters most, because a
- * loop panics, blocks or returns in its last iteration. A loop header is kept or dropped together with its pass.
- * Otherwise the remaining lines would seem to belong to an earlier pass.
+ * loop panics, blocks or returns in its last iteration. A loop header is kept or dropped together with its
+ * pass. Otherwise the remaining lines would seem to belong to an earlier pass.
  */
 export function replaceSurplusVisit(line: DraftLine, call: RunningCall | undefined, run: RunRecords): void {
   const { draft, thread, statement } = line;
@@ -58,7 +58,9 @@ function swapLatest(line: DraftLine): DraftLine | undefined {
   return previous?.isReplaceable ? previous : undefined;
 }
 
-/** Whether any line in the range is within its limit, sent a message, or involves the failing key or value. */
+/**
+ * Whether any line in the range is within its limit, sent a message, or involves the failing key or value.
+ */
 function mustKeep(lines: readonly DraftLine[], start: number, end: number, run: RunRecords): boolean {
   for (let index = start; index < end; index++) {
     const line = lines[index];

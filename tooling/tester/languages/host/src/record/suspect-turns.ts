@@ -1,6 +1,6 @@
 /**
- * Chooses the turn in which a worker loop may have lost its job (see `turns.ts`). This is only a guess, so a listing
- * shows the turn without blaming it.
+ * Chooses the turn in which a worker loop may have lost its job (see `turns.ts`). This is only a guess, so a
+ * listing shows the turn without blaming it.
  */
 import { bodyField, isClient, type SendEvent, typeOf } from "@gossip-glomers/trace";
 import type { Draft, DraftLine, RunRecords } from "./drafts.ts";
@@ -22,7 +22,8 @@ export function labelSuspectTurn(
   run: RunRecords,
 ): Draft[] {
   const lines = drafts.flatMap((draft) => draft.lines.filter(({ turn }) => turn?.draft === draft));
-  // If the report cites a message in which a worker forwarded the value, the listing follows that message instead.
+  // If the report cites a message in which a worker forwarded the value, the listing follows that message
+  // instead.
   const wasForwarded = listMessages(lines, run).some(
     (message) => run.cited.has(message.id) && hasInPayload(message, run.value),
   );
@@ -41,8 +42,8 @@ export function labelSuspectTurn(
 }
 
 /**
- * Lists the candidates, best first. For a missing value, these are the turns that held it, oldest first. A wrong
- * total has no value to look for, so there they are the turns whose last request failed, newest first.
+ * Lists the candidates, best first. For a missing value, these are the turns that held it, oldest first. A
+ * wrong total has no value to look for, so there they are the turns whose last request failed, newest first.
  */
 function listSuspects(turns: readonly TurnLines[], run: RunRecords): TurnLines[] {
   if (run.value === undefined) return turns.filter((turn) => hasFailedRequest(turn, run)).reverse();
@@ -52,7 +53,9 @@ function listSuspects(turns: readonly TurnLines[], run: RunRecords): TurnLines[]
   return turns.filter((turn) => turn.some(takesValue));
 }
 
-/** Whether the turn's last exchange with a node or service ended in an error, or in a request without a reply. */
+/**
+ * Whether the turn's last exchange with a node or service ended in an error, or in a request without a reply.
+ */
 function hasFailedRequest(turn: TurnLines, run: RunRecords): boolean {
   const last = listMessages(turn, run).findLast(({ dest }) => !isClient(dest));
   if (last === undefined) return false;

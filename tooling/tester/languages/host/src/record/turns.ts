@@ -1,8 +1,9 @@
 /**
  * Assigns each iteration of a worker loop to one execution.
  *
- * A *worker* is a loop that gets its work from message handlers, through a queue, a channel or a mailbox. A *turn*
- * is one of its iterations. We cannot see the queue, so we infer the source of a turn's work from its timing:
+ * A *worker* is a loop that gets its work from message handlers, through a queue, a channel or a mailbox. A
+ * *turn* is one of its iterations. We cannot see the queue, so we infer the source of a turn's work from its
+ * timing:
  *
  * - If a single message wakes an idle worker, the turn belongs to that message's execution.
  * - Any other turn is a new execution, as a timer's tick is.
@@ -46,7 +47,8 @@ interface TurnState {
 }
 
 /**
- * Decides which execution runs the next statement of `call`, if `loop` is a worker or now turns out to be one.
+ * Decides which execution runs the next statement of `call`, if `loop` is a worker or now turns out to be
+ * one.
  *
  * @param loop - `call` itself, or a caller that waits for it
  * @returns undefined if the rules for ordinary code apply
@@ -61,7 +63,8 @@ export function placeInTurn(
   if (turn === undefined) return undefined;
   const { isEnding, hasOwnExecution, isBlocked, isBusy } = describeTurn(turn, call, loop, statement);
 
-  // A function that the loop calls may contain an event loop, so a new request can wake it even in a busy turn.
+  // A function that the loop calls may contain an event loop, so a new request can wake it even in a busy
+  // turn.
   const mayHaveInnerLoop = call !== loop && !isReply && !hasOwnExecution;
   const acceptsWork = isEnding || (!isBlocked && (!isBusy || mayHaveInnerLoop));
   const isWokenByOneMessage = hasWaited && !mayHaveBacklog && cause !== undefined && cause !== turn.draft;

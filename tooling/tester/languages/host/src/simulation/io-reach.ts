@@ -7,7 +7,10 @@
  */
 export type IoReach = "none" | "own" | "machine";
 
-/** Whether a path is in `node_modules`. A copy of the user's folder only links to it, so writes reach the real files. */
+/**
+ * Whether a path is in `node_modules`. A copy of the user's folder only links to it, so writes reach the real
+ * files.
+ */
 export function isInPackages(path: string): boolean {
   return `${path}/`.includes("/node_modules/");
 }

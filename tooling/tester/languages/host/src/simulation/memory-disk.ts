@@ -374,7 +374,9 @@ function countStoredBytes({ original, size }: FileInode): number {
   return original === undefined ? size : 0;
 }
 
-/** Skips a real file that the node only moved here. It belongs to the user, and is not a result of the run. */
+/**
+ * Skips a real file that the node only moved here. It belongs to the user, and is not a result of the run.
+ */
 function copyFiles(directory: DirectoryInode, prefix: string): SavedFile[] {
   return [...directory.entries].flatMap(([name, inode]) => {
     if (inode.kind === "directory") return copyFiles(inode, `${prefix}${name}/`);

@@ -2,8 +2,8 @@
  * Keeps a server that uses Node's real modules, such as `fs`, from changing the user's folder.
  *
  * A native addon or a child process resolves a relative path against the working directory, which all threads
- * of a process share. So the whole process moves to a scratch folder, and only one such server runs at a time. Their I/O
- * can outlast a run, so the process moves back only after their workers have ended.
+ * of a process share. So the whole process moves to a scratch folder, and only one such server runs at a
+ * time. Their I/O can outlast a run, so the process moves back only after their workers have ended.
  */
 import { constants, cpSync, lstatSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -30,7 +30,10 @@ export interface DirectoryLock {
    * and may remember both folders, so both outlive the runs.
    */
   enterForLoad(): string;
-  /** Moves to a fresh copy of that folder. A run then sees the files written during the load, but not an earlier run's. */
+  /**
+   * Moves to an unchanged copy of that folder. A run then sees the files written during the load, but not an
+   * earlier run's.
+   */
   enterForRun(): void;
 }
 
@@ -71,8 +74,8 @@ export function withScratchDirectory<Result>(
 }
 
 /**
- * Ends the servers' workers, restores the working directory and deletes the copies. Call this before the user's code
- * runs in this thread. A process that is about to exit need not call it.
+ * Ends the servers' workers, restores the working directory and deletes the copies. Call this before the
+ * user's code runs in this thread. A process that is about to exit need not call it.
  */
 export async function returnToUserDirectory(): Promise<void> {
   if (session === null) return;

@@ -225,7 +225,9 @@ function runUntimed<Result>(work: () => Result): Result {
   return result;
 }
 
-/** Replaces the worker's program. Loading a server runs user code, so we supervise it and report the result. */
+/**
+ * Replaces the worker's program. Loading a server runs user code, so we supervise it and report the result.
+ */
 async function load(program: LoadableProgram, loadProgram: () => Promise<LoadedProgram>): Promise<void> {
   const earlier = loaded;
   loaded = earlier?.replace?.(program) ?? null;

@@ -25,7 +25,8 @@ export interface CompiledCode {
 /** @throws {SyntaxError} if we cannot parse the file, or if the running Node cannot */
 export function compileCode(module: UncompiledModule, source: SourceFile): CompiledCode {
   const code = toCommonJs(source);
-  // Compile the result only to check its syntax. Omit `debugInfo`, so that an error names the script as usual.
+  // Compile the result only to check its syntax. Omit `debugInfo`, so that an error names the script as
+  // usual.
   compileModule({ ...module, code, debugInfo: undefined });
   const required = [...source.code.matchAll(REQUIRE_CALL)].map(([, , specifier = ""]) => specifier);
   return { code, required, mayComputeSpecifier: mayComputeSpecifier(module, source) };

@@ -7,7 +7,10 @@ const BASE64_DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz01234
 /** A digit holds five bits. Adding this value sets the sixth, which means that more digits follow. */
 const VLQ_BASE = 32;
 
-/** This is a separate constant, because tools such as Vite would mistake the whole directive for this file's own. */
+/**
+ * This is a separate constant, because tools such as Vite would mistake the whole directive for this file's
+ * own.
+ */
 const MAP_DIRECTIVE = "sourceMappingURL";
 
 /** @param origins - with absolute paths. Absent if the compiled lines match the file's. */

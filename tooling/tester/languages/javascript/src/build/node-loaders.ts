@@ -1,6 +1,6 @@
 /**
- * Asks Node itself to resolve a specifier, or to load a module. Node then applies any loaders that the user has
- * registered, as with `NODE_OPTIONS="--import ./register.mjs"`.
+ * Asks Node itself to resolve a specifier, or to load a module. Node then applies any loaders that the user
+ * has registered, as with `NODE_OPTIONS="--import ./register.mjs"`.
  */
 import { statSync } from "node:fs";
 import { createRequire, type ResolveHookSync, registerHooks } from "node:module";

@@ -1,6 +1,7 @@
 /**
- * Detects whether a JavaScript or TypeScript program is meant for Deno or Bun. We match patterns in its source,
- * because this must also work for a program that does not compile. Project files are only weaker evidence.
+ * Detects whether a JavaScript or TypeScript program is meant for Deno or Bun. We match patterns in its
+ * source, because this must also work for a program that does not compile. Project files are only weaker
+ * evidence.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Analyses what a JavaScript or TypeScript file does when it loads. The search for programs uses this to tell an
- * entry point from a library, without running either.
+ * Analyses what a JavaScript or TypeScript file does when it loads. The search for programs uses this to tell
+ * an entry point from a library, without running either.
  */
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";

@@ -15,8 +15,8 @@ export function createHooks(getRecorder: () => ScriptRecorder | undefined): obje
 }
 
 /**
- * One call of a user function. The instrumented code calls these methods. Those that wrap an expression return its
- * value unchanged.
+ * One call of a user function. The instrumented code calls these methods. Those that wrap an expression
+ * return its value unchanged.
  */
 class Call {
   readonly #getRecorder: () => ScriptRecorder | undefined;

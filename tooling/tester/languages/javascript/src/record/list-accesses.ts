@@ -41,7 +41,9 @@ export function listAccesses(statement: AnyNode): StaticAccess[] {
     return true;
   }
 
-  /** Adds the access that a method makes to its receiver. Returns false if the callee must still be visited. */
+  /**
+   * Adds the access that a method makes to its receiver. Returns false if the callee must still be visited.
+   */
   function addCall(call: CallExpression): boolean {
     if (call.callee.type !== "MemberExpression") return call.callee.type === "Identifier";
     const method = getPropertyName(call.callee);
@@ -82,7 +84,9 @@ export function listAccesses(statement: AnyNode): StaticAccess[] {
   return accesses;
 }
 
-/** Returns the expressions whose values the statement only aliases or returns, as in `const log = logs[key]`. */
+/**
+ * Returns the expressions whose values the statement only aliases or returns, as in `const log = logs[key]`.
+ */
 function listReferences(statement: AnyNode): AnyNode[] {
   if (statement.type === "VariableDeclaration")
     return statement.declarations.flatMap(({ init }) => init ?? []);

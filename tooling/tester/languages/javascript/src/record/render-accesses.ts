@@ -23,7 +23,9 @@ export function renderPath(node: AnyNode): string | null {
   return `${HOOKS_GLOBAL}.peek(${object}, ${key})`;
 }
 
-/** Returns one call of the `access` hook (see `hooks.ts`), or none if the access cannot reach shared state. */
+/**
+ * Returns one call of the `access` hook (see `hooks.ts`), or none if the access cannot reach shared state.
+ */
 export function renderAccess({ kind, root, keys }: StaticAccess, scope: Scope): string[] {
   const variable = renderPath(root) ?? "";
   function renderHook(name: string, owner: string, value: string, rest = keys): string[] {

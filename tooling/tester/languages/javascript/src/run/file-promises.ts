@@ -38,8 +38,9 @@ const HANDLE_METHODS = {
 } as const;
 
 /**
- * Lists the methods of Node's `FileHandle`. Node does not export the class, so we open this source file to get an
- * instance. Do not await this at the top level: V8 can abort the process if the thread is terminated meanwhile.
+ * Lists the methods of Node's `FileHandle`. Node does not export the class, so we open this source file to
+ * get an instance. Do not await this at the top level: V8 can abort the process if the thread is terminated
+ * meanwhile.
  */
 export async function listRealHandleMethods(): Promise<readonly string[]> {
   const handle = await realPromises.open(fileURLToPath(import.meta.url));

@@ -57,7 +57,8 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
   const functions: Record<string, unknown> = {};
   const asyncCalls: Record<string, AsyncCall> = {};
 
-  // Derive three functions from each method: `nameSync`, one that takes a callback, and one that returns a promise.
+  // Derive three functions from each method: `nameSync`, one that takes a callback, and one that returns a
+  // promise.
   for (const name of Object.getOwnPropertyNames(SyncFileSystem.prototype)) {
     if (name === "constructor") continue;
     const method: Call = Reflect.get(sync, name).bind(sync);
@@ -120,8 +121,8 @@ function withArgumentChecks(name: string, call: Call): Call {
 }
 
 /**
- * Copies any package files that the call needs to the node's disk, tracks whether a real process would touch the
- * user's files, and gives a `DiskError` the fields of Node's errors.
+ * Copies any package files that the call needs to the node's disk, tracks whether a real process would touch
+ * the user's files, and gives a `DiskError` the fields of Node's errors.
  */
 function withDiskAccess(
   name: string,

@@ -1,7 +1,7 @@
 /**
- * Chooses the random streams of a process. A server can run isolated or in the shared realm. In both modes it uses
- * a single random stream, so that a seed gives the same numbers. Debugging relies on this, because it always uses
- * the shared realm.
+ * Chooses the random streams of a process. A server can run isolated or in the shared realm. In both modes it
+ * uses a single random stream, so that a seed gives the same numbers. Debugging relies on this, because it
+ * always uses the shared realm.
  */
 import type { Random } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "./process.ts";

@@ -81,14 +81,17 @@ function isHarmlessScript(script: string): boolean {
   });
 }
 
-/** Returns the text of the package.json in each folder above the program, nearest first, or "" if there is none. */
+/**
+ * Returns the text of the package.json in each folder above the program, nearest first, or "" if there is
+ * none.
+ */
 function readManifests(entry: string): readonly string[] {
   return listParentFolders(entry).map((root) => readSource({ root }, "package.json"));
 }
 
 /**
- * Lists the folders whose files belong to the project: the working directory, the program's folder, and each folder
- * above the program that has a package.json or is inside the working directory.
+ * Lists the folders whose files belong to the project: the working directory, the program's folder, and each
+ * folder above the program that has a package.json or is inside the working directory.
  */
 function listOwnFolders(entry: string, directory: string): readonly string[] {
   const manifests = readManifests(entry);

@@ -43,8 +43,8 @@ export async function findStartProblem(
 }
 
 /**
- * Whether a TypeScript program's processes can run without our launcher. Maelstrom would then run it with Node's
- * own type stripping, which also starts sooner.
+ * Whether a TypeScript program's processes can run without our launcher. Maelstrom would then run it with
+ * Node's own type stripping, which also starts sooner.
  */
 export async function runsWithoutLauncher(
   located: LocatedModule,
@@ -53,7 +53,8 @@ export async function runsWithoutLauncher(
 ): Promise<boolean> {
   const { path } = located;
   if (!isMeantToRunDirectly(located) || !(await hasOnlyNodeAndTsc(located, program))) return false;
-  // A trial start cannot detect a module that fails to load later, or class fields that `tsc` compiles differently.
+  // A trial start cannot detect a module that fails to load later, or class fields that `tsc` compiles
+  // differently.
   if (program.modules.some(mayLoadLater)) return false;
   if (!findCompilerSettings(path, path).useDefineForClassFields) return false;
   if ((await tryWithNode(located, program, tryStart)) !== null) return false;
@@ -74,8 +75,8 @@ async function hasOnlyNodeAndTsc(located: LocatedModule, program: JavaScriptProg
 }
 
 /**
- * Whether the user runs the source file itself, through a plain shebang. If the project has a build step, the shebang
- * is meant for the build's output instead.
+ * Whether the user runs the source file itself, through a plain shebang. If the project has a build step, the
+ * shebang is meant for the build's output instead.
  */
 function isMeantToRunDirectly({ path, subject }: LocatedModule): boolean {
   if (!PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES)) || !hasExecuteBit(path)) return false;

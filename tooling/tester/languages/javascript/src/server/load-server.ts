@@ -151,7 +151,9 @@ async function prepareRecording(server: CheckedServer, recorder: Recorder): Prom
     });
 }
 
-/** Evaluates the module for a node that is starting. Returns a promise only if there is a top-level `await`. */
+/**
+ * Evaluates the module for a node that is starting. Returns a promise only if there is a top-level `await`.
+ */
 function instantiate(
   { getServer }: CheckedServer,
   running: RunningNode,
@@ -170,8 +172,8 @@ function withoutFiles(environment: CreateEnvironment): Nodes {
 }
 
 /**
- * Evaluates the server. If it rewrote one of its own modules meanwhile, rebuilds and evaluates it again, because
- * the first build read the original files.
+ * Evaluates the server. If it rewrote one of its own modules meanwhile, rebuilds and evaluates it again,
+ * because the first build read the original files.
  */
 async function evaluateAndRebuild(built: ServerProgram): Promise<EvaluatedProgram> {
   const files = new LoadedFiles();
@@ -255,7 +257,10 @@ async function describeLoadError(program: ServerProgram, error: unknown): Promis
   return advice === null ? createLoadError(program, error, stack) : new InvalidValue(advice);
 }
 
-/** Returns a guard that selects a node's data directory, and calls `onStep`, whenever that node is about to run. */
+/**
+ * Returns a guard that selects a node's data directory, and calls `onStep`, whenever that node is about to
+ * run.
+ */
 function observeSteps({ hasRealFiles }: ServerProgram, onStep: (node: RunningNode) => void): NodeGuard {
   return {
     ...nodeGuard,

@@ -62,7 +62,9 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
   }
 }
 
-/** Imitates Node.js's message and code, because a server may test for them when it imports an optional plugin. */
+/**
+ * Imitates Node.js's message and code, because a server may test for them when it imports an optional plugin.
+ */
 function createNotFoundError(importer: string, specifier: string): Error {
   const kind = isPath(specifier) || URL.canParse(specifier) ? "module" : "package";
   const error = new Error(`Cannot find ${kind} '${specifier}' imported from ${importer}`);

@@ -6,7 +6,8 @@
 
 /**
  * - `pure`: uses no clock, randomness or I/O, so a node gets the real one.
- * - `simulated`: a host replaces it. In a simulated module, the host refuses any function that it does not implement.
+ * - `simulated`: a host replaces it. In a simulated module, the host refuses any function that it does not
+ *   implement.
  * - `unsupported`: every host refuses it.
  * - `unsimulated`: isolated nodes treat it as unsupported. Hosts whose nodes share the real objects allow it,
  *   because it is often harmless. If it starts real I/O and the run fails, they report that I/O.

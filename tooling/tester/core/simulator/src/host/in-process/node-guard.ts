@@ -102,7 +102,10 @@ function redirectGlobals(): readonly Undo[] {
   ];
 }
 
-/** Binds each `nextTick` callback to the node that queued it, because Node's streams continue in such callbacks. */
+/**
+ * Binds each `nextTick` callback to the node that queued it, because Node's streams continue in such
+ * callbacks.
+ */
 function keepTicksInNode(owner: NodeJS.Process): Undo {
   const apply: Trap = (target, self, [callback, ...args]) =>
     Reflect.apply(target, self, [typeof callback === "function" ? bindToNode(callback) : callback, ...args]);

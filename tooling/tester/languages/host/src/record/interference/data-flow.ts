@@ -1,6 +1,6 @@
 /**
- * Infers what an access did, and where its result went. The recording does not track data flow, so these functions
- * are heuristics that compare printed values, call stacks and message bodies.
+ * Infers what an access did, and where its result went. The recording does not track data flow, so these
+ * functions are heuristics that compare printed values, call stacks and message bodies.
  */
 import { isNode } from "@gossip-glomers/trace";
 import { contains, isWrite } from "../accesses.ts";
@@ -96,8 +96,8 @@ export function isInReply({ line, order }: Access, { messages }: RunRecords): bo
 }
 
 /**
- * If `line` is the first real statement of a function, such as a getter, returns the nearest caller that is not.
- * A getter only reads the state, and its caller decides when.
+ * If `line` is the first real statement of a function, such as a getter, returns the nearest caller that is
+ * not. A getter only reads the state, and its caller decides when.
  */
 export function skipAccessors(line: DraftLine): DraftLine {
   const startsCall = ({ draft, call, order }: DraftLine): boolean =>

@@ -1,15 +1,16 @@
 /**
- * Decides whether an overlap (see `overlaps.ts`) can explain a failure. Most overlaps are harmless, and a report
- * must not blame correct code.
+ * Decides whether an overlap (see `overlaps.ts`) can explain a failure. Most overlaps are harmless, and a
+ * report must not blame correct code.
  *
- * We first classify the overlap by its `Shape`. Then the rules for the kind of failure apply: a missing value, a
- * wrong total, or any other wrong reply. The rules are heuristics, and give one of three results:
+ * We first classify the overlap by its `Shape`. Then the rules for the kind of failure apply: a missing
+ * value, a wrong total, or any other wrong reply. The rules are heuristics, and give one of three results:
  *
  * - null: the overlap is harmless, or unrelated to the failure.
  * - a judgement without a culprit: the listing may show the overlap, but blames no line.
  * - a judgement with a culprit: the recording shows the harm, and the listing blames that line.
  *
- * Below, the *waiter* is the execution that waited and resumed, and the *intruder* is the one that ran meanwhile.
+ * Below, the *waiter* is the execution that waited and resumed, and the *intruder* is the one that ran
+ * meanwhile.
  */
 import { contains, isObject, isWrite } from "../accesses.ts";
 import { type Access, type Draft, type DraftLine, listCallers, type RunRecords } from "../drafts.ts";

@@ -10,8 +10,8 @@ import { type Access, type Draft, type DraftLine, listCallers, MAX_CALLERS } fro
 const MAX_COMPARED_ACCESSES = 12;
 
 /**
- * In the order of time: the waiting execution makes the access `earlier`, another execution makes `other`, and the
- * first one resumes and makes `later`.
+ * In the order of time: the waiting execution makes the access `earlier`, another execution makes `other`,
+ * and the first one resumes and makes `later`.
  */
 export interface Overlap {
   /** The waiting execution's last use of the state before `other`. */
@@ -96,9 +96,9 @@ function findInSameCall(accesses: readonly Access[], line: DraftLine): Access | 
 }
 
 /**
- * Returns the line at which the execution was waiting during the other's access. If that line had called a function
- * that sent a request, also returns the sending line. Returns none if the line was not waiting, but had itself
- * called the other execution's code.
+ * Returns the line at which the execution was waiting during the other's access. If that line had called a
+ * function that sent a request, also returns the sending line. Returns none if the line was not waiting, but
+ * had itself called the other execution's code.
  */
 export function listWaitingLines({ other, later }: Pick<Overlap, "other" | "later">): DraftLine[] {
   const started = later.line.draft.lines.filter(({ order }) => order < other.order);
@@ -114,7 +114,9 @@ export function listWaitingLines({ other, later }: Pick<Overlap, "other" | "late
   return [];
 }
 
-/** Whether `outer` is on the call stack of `line`. Unlike `listCallers`, crosses executions, but not threads. */
+/**
+ * Whether `outer` is on the call stack of `line`. Unlike `listCallers`, crosses executions, but not threads.
+ */
 function isCalledFrom(line: DraftLine, outer: DraftLine): boolean {
   let caller = line.call?.caller;
   for (let depth = 0; caller?.thread === line.thread && depth < MAX_CALLERS; depth++) {

@@ -61,7 +61,10 @@ export function createStdinStream(parts: ProcessParts): ReadableStream<Uint8Arra
   });
 }
 
-/** Resolves in a later turn, so that other handlers can run while a write, which took effect at once, is awaited. */
+/**
+ * Resolves in a later turn, so that other handlers can run while a write, which took effect at once, is
+ * awaited.
+ */
 export function completeWrite({ loop }: ProcessParts, byteCount: number): Promise<number> {
   return new Promise((resolve) => loop.defer(() => resolve(byteCount)));
 }
