@@ -15,7 +15,8 @@ export {
   inVirtualTime,
   type Server,
 } from "./run/environment.ts";
-export { collectSimulationOutput, judgeSimulation, runAndJudge } from "./run/run-and-judge.ts";
+export { judgeSimulation } from "./run/judge-simulation.ts";
+export { collectSimulationOutput, runAndJudge } from "./run/run-and-judge.ts";
 export { RunMonitor } from "./run/run-monitor.ts";
 export { simulateRun } from "./run/simulate-run.ts";
 export type { SimulationBudget } from "./run/simulation-budget.ts";

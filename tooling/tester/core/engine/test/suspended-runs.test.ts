@@ -4,7 +4,8 @@ import { echo, type Node } from "@gossip-glomers/protocol";
 import { type MachineLoad, NS_PER_SECOND, type TraceEvent } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 import { getStatus, inVirtualTime, parseTestArguments } from "../src/index.ts";
-import { collectSimulationOutput, judgeSimulation, runAndJudge } from "../src/run/run-and-judge.ts";
+import { judgeSimulation } from "../src/run/judge-simulation.ts";
+import { collectSimulationOutput, runAndJudge } from "../src/run/run-and-judge.ts";
 
 const options = parseTestArguments(
   "-w echo --module any --node-count 1 --time-limit 3 --availability total".split(" "),

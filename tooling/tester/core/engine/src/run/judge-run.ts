@@ -18,7 +18,6 @@ import {
   type DatumRecord,
   hasFaults,
   hasUnsimulatedPowerLoss,
-  keyword,
   lazily,
   type Operation,
   type Run,
@@ -30,6 +29,7 @@ import { listUnfiredLines } from "../script/unfired-faults.ts";
 import { computePatience } from "../workloads/final-phase.ts";
 import { workloadNames } from "../workloads/names.ts";
 import type { Workload } from "../workloads/workload.ts";
+import { concludeRun } from "./status.ts";
 import { describeSuspension, hasNodeExited } from "./suspension.ts";
 import { listUnfiredKinds } from "./unfired-kinds.ts";
 
@@ -107,12 +107,12 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
   const suspension = describeSuspension(run.machineLoad);
   if (suspension !== null && !hasNodeExited(run) && !getAnomalies().some(isWrongAnswer)) {
     const headline = phrase("run-interrupted", { text: suspension });
-    const { findings: _, ...parts } = explained.datum;
-    const datum = { ...parts, "valid?": keyword("unknown") };
+    const checked = { valid: verdict.valid, results: explained.datum };
+    const { valid, results } = concludeRun(run, checked, { kind: "suspension" });
     return {
-      valid: "unknown",
+      valid,
       verdict,
-      datum,
+      datum: results,
       listAnomalies: () => [],
       findings: [plainFinding("interrupted", "warning", { headline })],
       wasSuspended: true,

@@ -8,10 +8,8 @@
  */
 
 import type { TraceEvent } from "@gossip-glomers/trace";
-import { concludeCrash, createCrashedOutcome, qualifyRealTimeAdvice } from "./crash.ts";
-import { type JudgeConfig, judgeEvents } from "./judge-events.ts";
+import { judgeSimulation } from "./judge-simulation.ts";
 import type { RunOutcome } from "./outcome.ts";
-import { detectSharedState } from "./shared-state.ts";
 import { simulateRun } from "./simulate-run.ts";
 import type { RunConfig } from "./simulation-config.ts";
 import type { SimulationOutput } from "./simulation-output.ts";
@@ -31,17 +29,4 @@ export async function collectSimulationOutput(config: RunConfig): Promise<Simula
   }
   const ending = await simulateRun({ ...config, trace: { write } }, () => events);
   return { events, ...ending };
-}
-
-/** Gives the checkers' verdict on a recording, or explains why it has none. */
-export async function judgeSimulation(config: JudgeConfig, output: SimulationOutput): Promise<RunOutcome> {
-  const { events, stopReason } = output;
-  // Give no verdict if the nodes share variables. Such nodes could pass in this simulation, but would fail as
-  // separate processes.
-  const sharedState = config.mayShareState === true ? detectSharedState(events, config.options.nodes) : null;
-  if (sharedState !== null) return createCrashedOutcome(events, sharedState);
-  if (stopReason?.kind === "crash" || stopReason?.kind === "budget")
-    return qualifyRealTimeAdvice(concludeCrash(output, stopReason), config.options);
-  // The diagnostics run later, when a caller first reads the findings.
-  return qualifyRealTimeAdvice(await judgeEvents(config, output), config.options);
 }

@@ -1,7 +1,7 @@
 /** Decides how a run has ended. Exit codes, JSON, JUnit and the text of reports all derive from its status. */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import { type DatumRecord, isRecord, type Run } from "@gossip-glomers/trace";
+import { type DatumRecord, isRecord, keyword, type Run } from "@gossip-glomers/trace";
 import { hasNodeExited } from "./suspension.ts";
 
 /**
@@ -9,6 +9,46 @@ import { hasNodeExited } from "./suspension.ts";
  * in either case.
  */
 export type Status = "valid" | "invalid" | "unknown" | "crashed";
+
+/** Why the checkers' verdict does not count. */
+export type NoVerdictReason =
+  /** The user or a monitor stopped a live run. `text` completes the sentence "the run was …". */
+  | { readonly kind: "interruption"; readonly text: string }
+  /** The machine was suspended during the run (suspension.ts). */
+  | { readonly kind: "suspension" }
+  /** A stored run crashed, or was stopped before its end (stored/unfinished.ts). */
+  | { readonly kind: "test crash" | "stopped early" }
+  /** Maelstrom stored no results, so the test may have crashed. */
+  | { readonly kind: "missing results" }
+  /** The verdict depends on the registers' initial value, which the history does not record. */
+  | { readonly kind: "initial value" };
+
+export interface Conclusion {
+  readonly valid: Validity;
+  readonly status: Status;
+  /** The content of results.edn. */
+  readonly results: DatumRecord;
+}
+
+/** Accepts the checkers' verdict if `reason` is null. Otherwise, replaces the verdict with "unknown". */
+export function concludeRun(
+  run: Run,
+  { valid, results }: Omit<Conclusion, "status">,
+  reason: NoVerdictReason | null,
+): Conclusion {
+  if (reason === null) return { valid, status: decideStatus(valid, run), results };
+  const status = reason.kind === "test crash" ? "crashed" : decideStatus("unknown", run);
+  // Copy property descriptors, because a spread would evaluate the lazy `findings`.
+  const fields: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(results);
+  // A suspension can make correct nodes look broken, so the findings would mislead.
+  if (reason.kind === "suspension") delete fields.findings;
+  // Remove the verdict before adding fields, so that it remains the last field of results.edn.
+  delete fields["valid?"];
+  const withheld = Object.defineProperties<Record<string, DatumRecord[string]>>({}, fields);
+  if (reason.kind === "interruption") withheld.interrupted = reason.text;
+  withheld["valid?"] = keyword("unknown");
+  return { valid: "unknown", status, results: withheld };
+}
 
 export function decideStatus(valid: Validity, run: Run): Status {
   return hasNodeExited(run) ? "crashed" : toStatus(valid);

@@ -13,6 +13,7 @@ import {
 } from "@gossip-glomers/diagnostics";
 import type { RunLog } from "@gossip-glomers/maelstrom";
 import { lazily, type Run, type StoredRun, type TestCrash } from "@gossip-glomers/trace";
+import type { NoVerdictReason } from "../run/status.ts";
 
 export interface Unfinished {
   /** Whether the test itself crashed, as opposed to being stopped from outside. */
@@ -52,6 +53,11 @@ export function detectUnfinished(stored: StoredRun, run: Run, crash: TestCrash |
     details: details.map((text) => phrase("detail-error-message", { text })),
   };
   return { crashed: true, findings: [plainFinding("test-crashed", "error", content)] };
+}
+
+export function toNoVerdictReason(unfinished: Unfinished | null): NoVerdictReason | null {
+  if (unfinished === null) return null;
+  return { kind: unfinished.crashed ? "test crash" : "stopped early" };
 }
 
 /**
