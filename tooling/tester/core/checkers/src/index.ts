@@ -113,7 +113,7 @@ export {
   type RunVerdict,
   resultsDatum,
 } from "./results/judge.ts";
-export type { CheckOptions } from "./run/check-options.ts";
+export type { CheckOptions, RunOrigin } from "./run/check-options.ts";
 export { readErrorName } from "./run/error-name.ts";
 export { MalformedOperationError } from "./run/malformed-operation.ts";
 export type { SearchMonitor } from "./search-budget.ts";

@@ -63,16 +63,16 @@ export interface CounterAnalysis {
  */
 export function checkCounter(
   run: Run,
-  { maelstromCompat = false, isBareHistory = false, forbidsStaleReads = false }: Partial<CheckOptions> = {},
+  { maelstromCompat = false, origin = "glomers", forbidsStaleReads = false }: Partial<CheckOptions> = {},
 ): Verdict<CounterAnalysis> {
-  const definition = judgeByDefinition(run.history, { isBareHistory, forbidsStaleReads });
+  const definition = judgeByDefinition(run.history, { origin, forbidsStaleReads });
   const maelstrom = judgeAsMaelstrom(run.history, definition.analysis);
   return selectVerdict({ definition, maelstrom }, maelstromCompat);
 }
 
 function judgeByDefinition(
   history: readonly Operation[],
-  { isBareHistory, forbidsStaleReads }: Required<Pick<CheckOptions, "isBareHistory" | "forbidsStaleReads">>,
+  { origin, forbidsStaleReads }: Required<Pick<CheckOptions, "origin" | "forbidsStaleReads">>,
 ): Verdict<CounterAnalysis> {
   const calls = pairCalls(history);
   const adds = listPossibleAdds(calls);
@@ -84,7 +84,7 @@ function judgeByDefinition(
 
   // Treat a bare history without final reads as a Jepsen test. In a `glomers` or Maelstrom run, missing final
   // reads only mean that the run was cut short.
-  const isJepsenTest = isBareHistory && finalCalls.length === 0;
+  const isJepsenTest = origin === "bare history" && finalCalls.length === 0;
   const boundedReads = forbidsStaleReads || isJepsenTest ? earlierReads : [];
   const refuted = new Set(impossible.map(({ read }) => read));
   const stale = findStaleReads(adds, boundedReads).filter(({ read }) => !refuted.has(read));

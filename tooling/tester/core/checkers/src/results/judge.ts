@@ -36,12 +36,6 @@ export type Checker = (run: Run, options: CheckOptions) => Verdict<WorkloadAnaly
 export interface JudgeOptions extends CheckOptions {
   /** The value of `--availability`. */
   readonly availability: RequiredAvailability;
-  /**
-   * Whether the run was recorded outside glomers. If so, both our verdict and Maelstrom's treat node faults
-   * as warnings. Maelstrom stopped reading from the faulty node during the run, so the history already shows
-   * the consequences.
-   */
-  readonly isForeignRun?: boolean;
   /** Whether a failed operation got a regular answer, such as "already locked". That counts as success. */
   readonly isAnswer?: (completion: Operation) => boolean;
   /**
@@ -82,7 +76,7 @@ export interface RunVerdict {
 
 /** Judges a run with the workload-specific checker and the common checkers. */
 export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptions): RunVerdict {
-  const { maelstromCompat, isForeignRun = false, finalPhaseRules } = options;
+  const { maelstromCompat, origin = "glomers", finalPhaseRules } = options;
   const earlierPart = selectPartBeforeAskingAgain(wholeRun);
   const run = earlierPart === undefined ? wholeRun : { ...wholeRun, history: earlierPart.history };
   // Exclude the final phase from availability. It has its own checker, and its retries would skew the success
@@ -118,7 +112,9 @@ export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptio
   if (mistakes !== null) parts.set("mistakes", mistakes);
   const { unfired = [] } = options;
   if (unfired.length > 0) parts.set("faults", { valid: "unknown", result: { unfired }, analysis: null });
-  const faultOptions = { ...options, maelstromCompat: maelstromCompat || isForeignRun };
+  // In another tool's run, node faults are only warnings. Maelstrom stopped reading from the faulty node during
+  // the run, so the history already shows the consequences.
+  const faultOptions = { ...options, maelstromCompat: maelstromCompat || origin !== "glomers" };
   const nodeFaults = runChecker(() => checkNodeFaults(wholeRun, faultOptions, official?.end));
 
   const verdicts = [nodeFaults, ...parts.values()];
@@ -139,12 +135,12 @@ export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptio
 
 /** @param run - Maelstrom's part of `wholeRun` */
 function judgeStats(run: Run, wholeRun: Run, options: JudgeOptions): PartVerdict {
-  const { isAnswer, isExempt, isRefusal, isBareHistory = false, maelstromCompat } = options;
+  const { isAnswer, isExempt, isRefusal, origin, maelstromCompat } = options;
   const isAcceptable = (op: Operation): boolean => isAnswer?.(op) === true || isExempt?.(op) === true;
   const isExpected = (op: Operation): boolean => isAcceptable(op) || isRefusal?.(op) === true;
   const check = (counts: (op: Operation) => boolean): PartVerdict => {
     const stats = runChecker(() => checkStats(run, counts));
-    if (!isBareHistory) return stats;
+    if (origin !== "bare history") return stats;
     // In Maelstrom's workloads, every operation type should succeed at least once. A standalone history makes
     // no such promise, but it proves nothing unless some operation succeeded.
     const hasSuccess = run.history.some((op) => op.process !== "nemesis" && (op.type === "ok" || counts(op)));

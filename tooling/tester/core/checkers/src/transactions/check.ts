@@ -106,7 +106,7 @@ function checkTransactions(workload: Workload, run: Run, options: TransactionOpt
     : ownVerdict(task, decision, found);
   // Skip the altered-reply check for a standalone history file, because its clients may not follow
   // Maelstrom's protocol.
-  if (definition.valid !== false && options.isBareHistory !== true) {
+  if (definition.valid !== false && options.origin !== "bare history") {
     definition = judgeAlteredReplies(task, found) ?? definition;
   }
   return selectVerdict({ definition, maelstrom: withUncheckedModels(maelstrom, models) }, maelstromCompat);

@@ -43,7 +43,7 @@ async function assertAgreement(
     fc.property(arbitrary, (calls) => {
       const expected = decide(calls);
       counts.set(expected, (counts.get(expected) ?? 0) + 1);
-      expect(checkCounter(runOfHistory(toHistory(calls)), { isBareHistory: true }).valid).toBe(expected);
+      expect(checkCounter(runOfHistory(toHistory(calls)), { origin: "bare history" }).valid).toBe(expected);
     }),
     ORACLE_RUNS,
   );

@@ -117,7 +117,7 @@ describe("a reply that misreports its transaction", () => {
   });
 
   test("in a bare history, does not make the writes that it leaves out values that nobody wrote", () => {
-    expect(checkRwRegister(runOfHistory(history), { isBareHistory: true }).valid).toBe(true);
+    expect(checkRwRegister(runOfHistory(history), { origin: "bare history" }).valid).toBe(true);
   });
 
   test("is invalid if it answers the read of another key", () => {

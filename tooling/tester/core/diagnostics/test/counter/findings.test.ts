@@ -95,7 +95,7 @@ test.each([
 });
 
 test("a read may not lag in a bare history without final reads", () => {
-  const findings = addAndRead([0], false).diagnose((run) => checkCounter(run, { isBareHistory: true }));
+  const findings = addAndRead([0], false).diagnose((run) => checkCounter(run, { origin: "bare history" }));
   expect(summarize(findings)[0]).toMatch(
     /^error stale-total: Stale read on n0: expected at least 3 after the acknowledged adds, got 0.*:final\? true/,
   );

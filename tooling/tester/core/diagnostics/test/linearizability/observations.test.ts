@@ -4,7 +4,7 @@ import { keyword, type Operation, runOfEvents, runOfHistory } from "@gossip-glom
 import { expect, test } from "vitest";
 import { judgeAndDiagnose } from "../checkers-with-findings.ts";
 
-const OPTIONS = { availability: null, maelstromCompat: false, isBareHistory: true };
+const OPTIONS = { availability: null, maelstromCompat: false, origin: "bare history" } as const;
 
 function findingsOf(history: readonly Operation[], maelstromCompat = false) {
   return judgeAndDiagnose(runOfHistory(history), checkLinearizableByKey, { ...OPTIONS, maelstromCompat })

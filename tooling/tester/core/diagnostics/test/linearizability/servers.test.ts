@@ -13,7 +13,7 @@ const SPLIT_BRAIN = `
 
 test("a register without keys gets no key, and its operations name their servers", () => {
   const run = runOfHistory(parseHistory(new TextEncoder().encode(SPLIT_BRAIN)).history);
-  const options = { availability: null, maelstromCompat: false, isBareHistory: true };
+  const options = { availability: null, maelstromCompat: false, origin: "bare history" } as const;
   const [finding] = judgeAndDiagnose(run, checkLinearizableByKey, options).findings;
   expect(finding?.story).toMatchObject({
     headline: "process 1's read on db3 returned 7, which no valid order of the operations explains.",

@@ -8,6 +8,7 @@ import {
   isWrongAnswer,
   judge,
   listAnomalies,
+  type RunOrigin,
   type RunVerdict,
   type SearchMonitor,
   type Validity,
@@ -51,9 +52,7 @@ export interface Checks {
 
 /** Where a run comes from, and how it has ended. The defaults describe a complete run of glomers. */
 interface Circumstances {
-  /** Whether the run came from a tool other than glomers. */
-  readonly isForeignRun?: boolean;
-  readonly isBareHistory?: boolean;
+  readonly origin?: RunOrigin;
   /** Whether the run was stopped before its end. */
   readonly isCutShort?: boolean;
   /** The header of the trace, to check that its faults fired. Omit it if the test crashed. */
@@ -65,7 +64,7 @@ interface Circumstances {
   readonly omitsCostlyWarnings?: boolean;
 }
 
-interface Judgement {
+export interface Judgement {
   readonly valid: Validity;
   /** The verdict of each checker. */
   readonly verdict: RunVerdict;

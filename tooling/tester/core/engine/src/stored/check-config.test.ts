@@ -6,7 +6,8 @@ import { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
 
 const echo: Operation = { index: 0, time: 0, type: "invoke", process: 0, f: "echo", value: "a" };
 
-const bare: StoredRun = {
+const bare: StoredRun & { origin: "bare history" } = {
+  origin: "bare history",
   directory: "/runs/1",
   history: [echo],
   timed: true,
@@ -54,13 +55,14 @@ describe("the options", () => {
   const transactions = { directory: "/store/txn-rw-register/1" };
 
   test("of our own run come from its trace", () => {
-    expect(resolveCheckConfig({ ...bare, trace: { header, events: [] } }, NO_OVERRIDES)).toStrictEqual({
+    const run = { ...bare, origin: "glomers" as const, trace: { header, events: [] } };
+    expect(resolveCheckConfig(run, NO_OVERRIDES)).toStrictEqual({
       workload: "txn-rw-register",
       definition: maelstromWorkloads["txn-rw-register"],
       consistencyModels: ["read-committed"],
       availability: "total",
       maelstromCompat: false,
-      isForeignRun: false,
+      origin: "glomers",
       hasScriptedOperations: false,
       finalPhase: false,
       nodeCount: 1,

@@ -5,6 +5,7 @@
  * arguments. The workload can also be inferred from the folder's name or from the history. Any remaining
  * assumption is reported, because the verdict depends on it.
  */
+import type { RunOrigin } from "@gossip-glomers/checkers";
 import { type PlainContent, phrase } from "@gossip-glomers/diagnostics";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { flagValue, isRecord, type StoredRun } from "@gossip-glomers/trace";
@@ -39,16 +40,17 @@ export interface CheckConfig extends Required<Checks> {
    * stored verdict.
    */
   readonly definition: Workload | null;
-  /** Whether the run comes from a tool other than glomers. */
-  readonly isForeignRun: boolean;
+  readonly origin: RunOrigin;
   /** Whether the stored verdict, if any, follows Maelstrom's rules. */
   readonly isStoredVerdictMaelstroms: boolean;
   /** A warning for each setting that had to be assumed. */
   readonly assumed: readonly PlainContent[];
 }
 
+type RunWithOrigin = StoredRun & { readonly origin: RunOrigin };
+
 /** @throws {OptionError} if the workload cannot be determined, or an override does not apply to it */
-export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): CheckConfig {
+export function resolveCheckConfig(run: RunWithOrigin, overrides: CheckSettings): CheckConfig {
   const recorded = readRecordedSettings(run);
   const { workload, definition } = resolveWorkload(run, overrides.workload, recorded?.workload ?? null);
   assertOptionsApply(run, definition, overrides);
@@ -77,8 +79,8 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
     consistencyModels: consistencyModels ?? DEFAULT_MODELS,
     availability,
     maelstromCompat: overrides.maelstromCompat || recorded?.maelstromCompat === true,
-    isForeignRun: run.trace === null,
-    isStoredVerdictMaelstroms: run.trace === null || recorded?.maelstromCompat === true,
+    origin: run.origin,
+    isStoredVerdictMaelstroms: run.origin !== "glomers" || recorded?.maelstromCompat === true,
     assumed,
   };
 }
@@ -87,7 +89,7 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
  * Like `resolveCheckConfig`, but accepts an unknown workload. If a run has no history, we can explain it
  * without knowing the workload.
  */
-export function resolveAbortedConfig(run: StoredRun, overrides: CheckSettings): CheckConfig {
+export function resolveAbortedConfig(run: RunWithOrigin, overrides: CheckSettings): CheckConfig {
   try {
     return resolveCheckConfig(run, overrides);
   } catch (error) {
@@ -96,7 +98,7 @@ export function resolveAbortedConfig(run: StoredRun, overrides: CheckSettings): 
       ...readRecordedChecks({ options: {} }),
       workload: "unknown workload",
       definition: null,
-      isForeignRun: true,
+      origin: run.origin,
       isStoredVerdictMaelstroms: true,
       assumed: [],
     };

@@ -1,7 +1,8 @@
 import { type Files, printEdn } from "@gossip-glomers/trace";
 import { describe, expect, test } from "vitest";
-import { type CheckedRun, checkRun } from "./check-run.ts";
+import { checkRun } from "./check-run.ts";
 import { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
+import type { CheckedRun } from "./checked-run.ts";
 
 /** Checks a history file with these lines. */
 function check(lines: readonly string[], overrides: Partial<CheckSettings> = {}): CheckedRun {

@@ -2,8 +2,9 @@ import { phrase, render } from "@gossip-glomers/diagnostics";
 import type { Files } from "@gossip-glomers/trace";
 import { describe, expect, test } from "vitest";
 import { readSettings } from "./check-config.ts";
-import { type CheckedRun, checkRun } from "./check-run.ts";
+import { checkRun } from "./check-run.ts";
 import { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
+import type { CheckedRun } from "./checked-run.ts";
 
 function check(
   workload: string,

@@ -5,12 +5,14 @@
  */
 
 export { parseStoredFlag, readSettings } from "./check-config.ts";
-export { type CheckedRun, checkRun, isAboutRun, type Latencies, summarizeLatencies } from "./check-run.ts";
+export { checkRun } from "./check-run.ts";
 export { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
+export { type CheckedRun, isAboutRun } from "./checked-run.ts";
 export type { Difference } from "./compare-results.ts";
 export { decodeFinding, encodeFinding } from "./finding-format.ts";
 export { InapplicableOptionError } from "./inapplicable-options.ts";
 export { printTrace, readJudgedRun, readShrunkRun, SHRUNK_FOLDER, toJudgedRun } from "./judged-run.ts";
+export { type Latencies, summarizeLatencies } from "./latencies.ts";
 export {
   hasFormerDefaults,
   type RecordedOptions,

@@ -23,6 +23,12 @@ interface AlternativeStart {
   readonly history: readonly Operation[];
 }
 
+export interface InitialValueCheck {
+  /** Whether the initial value is plausible, and the history may be valid with it. */
+  readonly castsDoubt: boolean;
+  readonly finding: Finding;
+}
+
 /**
  * Rechecks an invalid history with a guessed initial value. Returns null if the history suggests no such
  * value.
@@ -31,7 +37,7 @@ export function checkAlternativeStart(
   history: readonly Operation[],
   workload: string,
   check: (history: readonly Operation[]) => Validity,
-): { readonly valid: Validity; readonly isLikely: boolean; readonly finding: Finding } | null {
+): InitialValueCheck | null {
   const alternative = findAlternativeStart(history, workload);
   if (alternative === null) return null;
   const valid = check(alternative.history);
@@ -45,7 +51,7 @@ export function checkAlternativeStart(
         : phrase("advice-write-initial-value", { initialValue }),
     ],
   });
-  return { valid, isLikely: alternative.isLikely, finding };
+  return { castsDoubt: alternative.isLikely && valid !== false, finding };
 }
 
 function findAlternativeStart(history: readonly Operation[], workload: string): AlternativeStart | null {

@@ -10,8 +10,9 @@ import {
 } from "@gossip-glomers/trace";
 import type { JudgedRun } from "../run/outcome.ts";
 import type { Workload } from "../workloads/workload.ts";
-import { type CheckedRun, checkRun, isAboutRun } from "./check-run.ts";
+import { checkRun } from "./check-run.ts";
 import { NO_OVERRIDES } from "./check-settings.ts";
+import { type CheckedRun, isAboutRun } from "./checked-run.ts";
 
 /** The subfolder of a run that contains its shrunk version. */
 export const SHRUNK_FOLDER = "shrunk";
@@ -41,12 +42,13 @@ export function readShrunkRun(directory: string, files: Files): JudgedRun | null
 export function toJudgedRun(checked: CheckedRun): JudgedRun {
   const { config, run, valid, results, countServerBytes, part, stored, maelstrom } = checked;
   const getHeader = lazily(() => checked.header ?? synthesizeHeader(config.workload, run));
+  const isBareHistory = config.origin === "bare history";
   // For a bare history file, also keep the notes on which settings we assumed. The reader needs them to
   // understand the verdict.
   const getFindings = lazily(() =>
-    checked.findings.filter((finding) => checked.isBareHistory || isAboutRun(finding)),
+    checked.findings.filter((finding) => isBareHistory || isAboutRun(finding)),
   );
-  const assumed = checked.isBareHistory ? [] : config.assumed.map(({ headline }) => headline);
+  const assumed = isBareHistory ? [] : config.assumed.map(({ headline }) => headline);
   return {
     get header() {
       return getHeader();

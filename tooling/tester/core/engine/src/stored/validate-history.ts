@@ -9,21 +9,76 @@ import {
   isVector,
   itemsOf,
   type Operation,
+  operationError,
   type Process,
   printEdn,
   wireJson,
 } from "@gossip-glomers/trace";
-import { isTransactional } from "../workloads/registry.ts";
+import { OptionError } from "../options/option.ts";
+import { isMaelstromWorkload, isTransactional } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
+import type { CheckSettings } from "./check-settings.ts";
+import type { LoadedRun } from "./load-run.ts";
 import { WRONG_WORKLOAD_ADVICE } from "./workload-errors.ts";
 
 /** Why a history cannot be checked, and which operation and field are at fault. */
-export interface HistoryProblem {
+interface HistoryProblem {
   readonly position: number;
   readonly field: string;
   readonly message: string;
   /** How to fix the problem, if editing the reported line would not help. */
   readonly advice?: string;
+}
+
+/**
+ * Runs the checks that do not depend on the workload. Call this before inferring the workload from the history.
+ *
+ * @throws {StoreError} for the first malformed operation
+ * @throws {OptionError} if a bare history is empty
+ */
+export function validateHistory(stored: LoadedRun, { workload }: CheckSettings): void {
+  const { directory, origin, history } = stored;
+  if (origin === "bare history" && history.length === 0)
+    throw new OptionError(`${directory} contains no operations`);
+  rejectIfProblem(stored, findStructuralProblem(history));
+  const chosenName = typeof workload === "string" ? workload : workload?.name;
+  const hasChosenModel = chosenName !== undefined && !isMaelstromWorkload(chosenName);
+  if (origin !== "glomers" && !hasChosenModel) rejectIfProblem(stored, findMultiRegister(history));
+}
+
+/**
+ * @throws {StoreError} for the first operation that does not fit the workload
+ * @throws {OptionError} if the history lacks the final reads that Maelstrom's checker needs
+ */
+export function validateAgainstWorkload(
+  stored: LoadedRun,
+  workload: Workload,
+  { maelstromCompat }: Pick<CheckSettings, "maelstromCompat">,
+): void {
+  // A built-in workload fits the runs that we made with it. A workload file may have changed since its run.
+  const isKnownToFit = stored.trace?.header.workload === workload.name && isMaelstromWorkload(workload.name);
+  if (!isKnownToFit) rejectIfProblem(stored, findWorkloadProblem(stored.history, workload));
+  if (stored.origin === "bare history" && maelstromCompat) assertHasFinalReads(stored, workload.name);
+}
+
+function rejectIfProblem({ directory, files }: LoadedRun, problem: HistoryProblem | null): void {
+  if (problem === null) return;
+  throw operationError(directory, problem.position, problem.field, problem.message, files, problem.advice);
+}
+
+/**
+ * Rejects a counter history that has reads but no final reads. Maelstrom's checker looks only at final reads.
+ *
+ * @throws {OptionError} saying what to change
+ */
+function assertHasFinalReads({ directory, history }: LoadedRun, workload: string): void {
+  const hasReads = history.some(({ f, type }) => f === "read" && type === "ok");
+  const isCounter = workload === "g-counter" || workload === "pn-counter";
+  if (isCounter && hasReads && !history.some(({ final }) => final === true))
+    throw new OptionError(
+      `${directory}: ${workload} checks that the final reads return the sum of all adds, but no read is marked as final. ` +
+        "Add :final? true to the reads that started after the last add, or leave out --maelstrom-compat.",
+    );
 }
 
 /**

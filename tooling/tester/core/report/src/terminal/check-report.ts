@@ -62,7 +62,7 @@ export interface CheckReportOptions {
 export function renderCheck({ name, run: checked, shrunk }: NamedRun, options: CheckReportOptions): string {
   const style = createStyle(options.colours, options.columns);
   const { columns, palette } = style;
-  const { valid, header, isBareHistory, run } = checked;
+  const { valid, header, config, run } = checked;
   const { code = null } = options;
   const judged = toJudgedRun(checked);
   const summary = summarizeRun(judged, shrunk);
@@ -110,7 +110,7 @@ export function renderCheck({ name, run: checked, shrunk }: NamedRun, options: C
     fields,
     showsStderr ? renderStderr(checked) : [],
     grade.flatMap((line) => wrapText(line, columns)),
-    isBareHistory ? [] : [renderStoredField(checked, summary, style)],
+    config.origin === "bare history" ? [] : [renderStoredField(checked, summary, style)],
   ]);
 }
 
@@ -138,7 +138,7 @@ function renderHintFields(
 ): readonly string[] {
   const fields: string[] = [];
   const citesOperations = first?.story.steps.some(({ operation }) => operation !== undefined);
-  if (citesOperations && !checked.isBareHistory)
+  if (citesOperations && checked.config.origin !== "bare history")
     fields.push(renderField("Numbers", explainOperationNumbers(checked), columns));
   if (options.lacksPage === true && (first?.story.others.length ?? 0) > 0)
     fields.push(renderField("Page", "To write the HTML report, add --page to glomers check.", columns));
@@ -182,13 +182,13 @@ function explainOperationNumbers({ historyFile, isAborted }: CheckedRun): string
  * Lists logged errors for finished Maelstrom runs only. For other runs, the findings already cover the logs.
  */
 function listLoggedErrors({ valid, config, unfinished, nodeLogs, findings }: CheckedRun): readonly Phrase[] {
-  if (valid === true || !config.isForeignRun || unfinished !== null) return [];
+  if (valid === true || config.origin === "glomers" || unfinished !== null) return [];
   return describeErrorsInLogs(nodeLogs, findings[0]);
 }
 
 function listOptionWarnings({ valid, config, nodeLogs, run }: CheckedRun): readonly Phrase[] {
   if (valid === true) return [];
-  return config.isForeignRun ? describeOptionWarningsInLogs(nodeLogs) : describeOptionWarnings(run);
+  return config.origin === "glomers" ? describeOptionWarnings(run) : describeOptionWarningsInLogs(nodeLogs);
 }
 
 function describeShortfalls({ shortfalls, screenShortfalls = shortfalls, finding }: StoredPart): string {

@@ -21,7 +21,7 @@ const MAX_DIFFERENCES_PER_ROW = 5;
 const EMPTY_CELL = "–";
 
 /** The table's data for one run. A table may have thousands of rows, so a row must not retain its run. */
-export interface CheckRow extends Pick<CheckedRun, "isBareHistory" | "valid"> {
+export interface CheckRow extends Pick<CheckedRun, "valid">, Pick<CheckedRun["config"], "origin"> {
   readonly cells: readonly string[];
   readonly agreement: Agreement;
 }
@@ -44,7 +44,7 @@ export function buildCheckRow(
   colours: boolean,
 ): CheckRow {
   const { palette } = createStyle(colours);
-  const { isBareHistory, valid, config, stored } = checked;
+  const { valid, config, stored } = checked;
   const differences = listDifferences(checked).slice(0, MAX_DIFFERENCES_PER_ROW);
   const agreement = decideAgreement(checked);
   const repeatsStoredVerdict = config.definition === null && stored !== null;
@@ -57,7 +57,7 @@ export function buildCheckRow(
     formatAgreement(agreement, palette),
     [escapeControls(headline), ...differences.map(describeDifference)].join("  "),
   ];
-  return { cells, isBareHistory, valid, agreement };
+  return { cells, origin: config.origin, valid, agreement };
 }
 
 function formatStoredVerdict({ stored, crash, part }: CheckedRun, palette: Palette): string {
@@ -88,7 +88,7 @@ export function renderCheckTable(rows: readonly CheckRow[], colours: boolean): s
 
 function summarizeRows(rows: readonly CheckRow[]): string {
   // Bare histories have no stored verdicts to agree with.
-  if (rows.every(({ isBareHistory }) => isBareHistory)) {
+  if (rows.every(({ origin }) => origin === "bare history")) {
     const validCount = rows.filter(({ valid }) => valid === true).length;
     return `${validCount} of ${rows.length} histories are valid.`;
   }
