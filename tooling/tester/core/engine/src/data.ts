@@ -13,6 +13,7 @@ export { findOfficialTest, hasDistortedMetrics, OFFICIAL_TESTS } from "./options
 export * from "./options/option.ts";
 export * from "./options/parsers.ts";
 export * from "./options/read-options.ts";
+export * from "./options/real-time-need.ts";
 export type { Subject, TestOptions } from "./options/resolved-options.ts";
 export * from "./options/test-options.ts";
 export { assertFaultsPossibleInRealTime } from "./options/virtual-time-features.ts";

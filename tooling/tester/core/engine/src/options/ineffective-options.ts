@@ -1,6 +1,7 @@
 /**
- * Finds options that have no effect on a test. One of our own is an error, because the test that the user asked
- * for would not take place. One of Maelstrom's gets a note, because its command lines must work here too.
+ * Finds options that have no effect on a test. If glomers added the option, that is an error, because the test that
+ * the user asked for would not take place. If the option is Maelstrom's, we only print a note, because Maelstrom's
+ * command lines must work here too.
  */
 import { BRIEF_FAULT_KINDS } from "@gossip-glomers/simulator/vocabulary";
 import { affectsNoLink, findUnknownNodes, formatFault } from "../script/notation.ts";

@@ -85,16 +85,7 @@ const RECORDED_WHEN_UNSET: readonly string[] = ["availability", "keyCount", "mae
 
 /** Builds the first line of a trace. It has no paths and no times, so it is the same on every machine. */
 export function buildTraceHeader(options: TestOptions, seed: number): TraceHeader {
-  const { workload, nodes, subject, script } = options;
-  const recorded = listRunOptions(options).flatMap(({ name, flags, value }) => {
-    if (name === "script") return script === null ? [] : [[name, formatScript(script, nodes)]];
-    if (name === "invariantsFile") return [];
-    const isUnset = value === null || value === false;
-    if (isUnset && !RECORDED_WHEN_UNSET.includes(name)) return [];
-    const json = value instanceof Map ? Object.fromEntries(value) : value;
-    return [[getLongFlag(flags).replace(/^--/, ""), json]];
-  });
-  if (options.workloadFile !== null) recorded.push([WORKLOAD_FILE_OPTION, true]);
+  const { workload, nodes, subject } = options;
   return {
     kind: "run",
     version: 1,
@@ -102,9 +93,29 @@ export function buildTraceHeader(options: TestOptions, seed: number): TraceHeade
     nodes,
     clock: subject.kind === "module" ? "virtual" : "wall",
     seed,
-    options: Object.fromEntries(recorded),
+    options: Object.fromEntries(listHeaderOptions(options)),
     keyOrder: "maelstrom",
   };
+}
+
+/** Returns the options that a trace records, as pairs of a flag name and a JSON value. */
+function listHeaderOptions(options: TestOptions) {
+  const { nodes, script, workloadFile } = options;
+  const recorded = [];
+  for (const { name, flags, value } of listRunOptions(options)) {
+    if (name === "script") {
+      if (script !== null) recorded.push([name, formatScript(script, nodes)]);
+      continue;
+    }
+    // Skip the path, which differs between machines.
+    if (name === "invariantsFile") continue;
+    const isUnset = value === null || value === false;
+    if (isUnset && !RECORDED_WHEN_UNSET.includes(name)) continue;
+    const json = value instanceof Map ? Object.fromEntries(value) : value;
+    recorded.push([getLongFlag(flags).replace(/^--/, ""), json]);
+  }
+  if (workloadFile !== null) recorded.push([WORKLOAD_FILE_OPTION, true]);
+  return recorded;
 }
 
 interface OptionWithValue extends OptionEntry {

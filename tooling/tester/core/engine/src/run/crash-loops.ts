@@ -27,6 +27,9 @@ import { type RetryLoop, WaitingLoops } from "./waiting-loops.ts";
 
 const CRASH_CODE = 13;
 
+/** Each retry costs a request and a reply. */
+const MESSAGES_PER_RETRY = 2;
+
 /**
  * Each delay is this fraction of the time since the first error, so a loop notices a recovery at most 10 %
  * late.
@@ -53,7 +56,8 @@ interface Outage {
   probe: RetryLoop | null;
 }
 
-interface Host {
+/** The network timing and the limits that storm-limit.ts supplies. */
+interface Limits {
   /**
    * The round-trip time for estimating message counts. If the run's latency is below the default, we use the
    * default to keep the estimate realistic.
@@ -67,19 +71,20 @@ interface Host {
 }
 
 export class CrashLoops {
-  readonly #host: Host;
+  readonly #limits: Limits;
   /** Maps each unanswered request (sender and `msg_id`) to its retry loop. */
   readonly #openLoops = new Map<string, RetryLoop>();
   readonly #outagesByType = new Map<string, Outage>();
+  /** The request types whose error replies we are delaying. */
   readonly #slowedTypes = new Set<string>();
   /** During a backoff, maps the message id of each in-flight error reply to its retry loop. */
   readonly #loopsByError = new Map<number, RetryLoop>();
   /** When each node last received a request from a client. */
-  readonly #lastAskedAt = new Map<string, Nanoseconds>();
+  readonly #lastClientRequestAt = new Map<string, Nanoseconds>();
   #lastFaultAt: Nanoseconds = 0;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(limits: Limits) {
+    this.#limits = limits;
   }
 
   get isBackingOff(): boolean {
@@ -112,14 +117,14 @@ export class CrashLoops {
     const type = typeOf(request);
     const outage = this.#outagesByType.get(type);
     if (outage === undefined) return;
-    outage.repeats += 2;
-    if (outage.repeats > this.#host.getMaxRepeats()) this.#slowedTypes.add(type);
+    outage.repeats += MESSAGES_PER_RETRY;
+    if (outage.repeats > this.#limits.getMaxRepeats()) this.#slowedTypes.add(type);
   }
 
   /** Hooks into message delivery, so that the backoff can delay error replies. */
   attach({ clock, network }: Pick<SimulationConfig, "clock" | "network">): void {
     network.gateDeliveries(({ id, src, dest }, deliver) => {
-      if (this.isBackingOff && isClient(src)) this.#lastAskedAt.set(dest, clock.now());
+      if (this.isBackingOff && isClient(src)) this.#lastClientRequestAt.set(dest, clock.now());
       const loop = this.#loopsByError.get(id);
       if (loop === undefined) {
         deliver();
@@ -137,15 +142,15 @@ export class CrashLoops {
 
   #noteRequest(request: SendEvent, requestKey: string): void {
     const outage = this.#outagesByType.get(typeOf(request));
-    const isForClient = this.#lastAskedAt.get(request.src) === request.at;
+    const isForClient = this.#lastClientRequestAt.get(request.src) === request.at;
     const loop = outage?.waiting.take(request, isForClient);
     if (outage === undefined || loop === undefined) {
       this.#openLoops.set(requestKey, { request, delay: 0, failedAt: null });
       return;
     }
-    // Each iteration sends two messages, and takes a round trip plus the node's own pause.
-    const period = this.#host.roundTrip + request.at - (loop.failedAt ?? request.at);
-    if (loop !== outage.probe) outage.savedMessages += (2 * loop.delay) / period;
+    // Without our delay, each retry would take a round trip plus the node's own pause.
+    const period = this.#limits.roundTrip + request.at - (loop.failedAt ?? request.at);
+    if (loop !== outage.probe) outage.savedMessages += (MESSAGES_PER_RETRY * loop.delay) / period;
     loop.request = request;
     loop.delay = 0;
     loop.failedAt = null;
@@ -159,7 +164,7 @@ export class CrashLoops {
     const type = typeOf(loop.request);
     const outage = this.#outagesByType.get(type);
     if (bodyField(reply, "code") !== CRASH_CODE) {
-      this.#forget(type);
+      this.#endOutage(type);
     } else if (outage === undefined) {
       this.#outagesByType.set(type, {
         since: reply.at,
@@ -176,19 +181,20 @@ export class CrashLoops {
     }
   }
 
-  #forget(type: string): void {
+  #endOutage(type: string): void {
     this.#outagesByType.delete(type);
     this.#slowedTypes.delete(type);
   }
 
+  /** Decides how long to delay an error reply, and stores that delay in `loop`. */
   #backOff(reply: SendEvent, loop: RetryLoop, outage: Outage): void {
     const { at } = reply;
     // Add 1 ms so that the delay is never 0. Without latency, the clock may not have advanced since the
     // outage began.
     const delay = NS_PER_MS + Math.round((at - outage.since) * BACKOFF_SHARE);
-    const isStale = (time: Nanoseconds): boolean => at - time > this.#host.roundTrip + delay;
+    const isStale = (time: Nanoseconds): boolean => at - time > this.#limits.roundTrip + delay;
     if (isStale(outage.lastErrorAt)) {
-      this.#forget(typeOf(loop.request));
+      this.#endOutage(typeOf(loop.request));
       return;
     }
     outage.lastErrorAt = at + delay;
@@ -201,7 +207,7 @@ export class CrashLoops {
     if (failedAt === null && isStale(request.at)) outage.probe = loop;
 
     if (loop === outage.probe) {
-      loop.delay = this.#host.roundTripShortfall;
+      loop.delay = this.#limits.roundTripShortfall;
       this.#limitEndlessLoops(reply, outage);
     } else if (failedAt !== null && isStale(failedAt)) {
       // The probe seems to have given up. If it was only sleeping, its next retry restarts the backoff.
@@ -216,6 +222,6 @@ export class CrashLoops {
     const timeWithoutFault = reply.at - Math.max(outage.since, this.#lastFaultAt);
     if (timeWithoutFault <= CLIENT_TIMEOUT_MS * NS_PER_MS) return;
     const extrapolation = Math.max(1, OFFICIAL_TEST_NS / (reply.at - outage.since));
-    this.#host.limitSize(reply, outage.savedMessages * extrapolation);
+    this.#limits.limitSize(reply, outage.savedMessages * extrapolation);
   }
 }

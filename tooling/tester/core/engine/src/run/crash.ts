@@ -2,8 +2,8 @@
 import { mayBeSlowStart, type RunError } from "@gossip-glomers/checkers";
 import { addLoggedErrors, explainCrash, identifyCrash } from "@gossip-glomers/diagnostics";
 import { SetupError } from "@gossip-glomers/simulator";
-import { keyword, runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
-import { findRealTimeNeed, type RealTimeNeed } from "../options/parsers.ts";
+import { keyword, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
+import { findRealTimeNeed, type RealTimeNeed } from "../options/real-time-need.ts";
 import type { TestOptions } from "../options/resolved-options.ts";
 import { findVirtualTimeFeature } from "../options/virtual-time-features.ts";
 import type { ListEvents } from "./monitors.ts";
@@ -40,17 +40,14 @@ function toRunError(thrown: unknown): RunError {
   return thrown instanceof SetupError ? { name, message, setupFailure: thrown.failure } : { name, message };
 }
 
-/** Completes a crash with what the whole trace shows, such as the nodes' logged errors. */
+/** Builds the outcome of a run that crashed or exceeded its budget. Adds evidence from the complete trace. */
 export function concludeCrash(
   { events, wallClockDay }: SimulationOutput,
   stop: CrashStop | OverBudget,
 ): RunOutcome {
   const run = runOfEvents(events);
-  const crash =
-    stop.kind === "crash"
-      ? { ...stop.crash, wallClockDay: wallClockDay && maySendWallTime(run) ? wallClockDay : undefined }
-      : { reason: stop.text, ...blameVirtualTime({ cause: "budget", reason: stop.text }) };
-  const { reason, briefReason = reason, ...cause }: Crash = crash;
+  const crash = toCrash(stop, run, wallClockDay);
+  const { reason, briefReason = reason, ...cause } = crash;
   if (cause.hasSetupFailed !== true) {
     // The watchdog cannot read the logs, so add their errors here. A failed setup's reason already quotes them.
     const completed = { ...cause, briefReason: addLoggedErrors(briefReason, run) };
@@ -62,7 +59,17 @@ export function concludeCrash(
   return createCrashedOutcome(events, explanation, { ...blameVirtualTime(call.need), hasSetupFailed: true });
 }
 
-/** A run that needs real time recommends `--bin`. If `--bin` would reject the test's options, this says what to remove. */
+function toCrash(stop: CrashStop | OverBudget, run: Run, wallClockDay: string | undefined): Crash {
+  if (stop.kind === "budget")
+    return { reason: stop.text, ...blameVirtualTime({ cause: "budget", reason: stop.text }) };
+  const mayDependOnDate = wallClockDay !== undefined && maySendWallTime(run);
+  return { ...stop.crash, wallClockDay: mayDependOnDate ? wallClockDay : undefined };
+}
+
+/**
+ * The report recommends `--bin` for a run that needs real time. If `--bin` would reject one of the test's options,
+ * this adds a caveat that names the option.
+ */
 export function qualifyRealTimeAdvice(outcome: RunOutcome, options: TestOptions): RunOutcome {
   if (outcome.kind !== "crashed" || outcome.realTimeNeed === undefined) return outcome;
   const feature = findVirtualTimeFeature(options);
@@ -72,6 +79,7 @@ export function qualifyRealTimeAdvice(outcome: RunOutcome, options: TestOptions)
   return { ...outcome, reason: `${reason}\n${caveat}`, briefReason: `${briefReason}\n${caveat}` };
 }
 
+/** Attributes a crash to a limitation of virtual time, rather than to the nodes. */
 export function blameVirtualTime(realTimeNeed: RealTimeNeed): Omit<Crash, "reason"> {
   return { isNodesFault: false, realTimeNeed };
 }

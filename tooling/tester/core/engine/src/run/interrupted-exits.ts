@@ -4,7 +4,7 @@ import type { TraceEvent } from "@gossip-glomers/trace";
 const INTERRUPTING_SIGNALS: readonly string[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 
 /**
- * Takes the events of an interrupted run, and drops the exits that the interruption caused. A terminal signals
+ * Drops the node exits that an interruption caused, so that they are not reported as crashes. A terminal signals
  * our whole process group, and a node belongs to that group for a moment while it starts.
  */
 export function dropInterruptedExits(events: readonly TraceEvent[]): readonly TraceEvent[] {

@@ -57,10 +57,10 @@ interface Circumstances {
   readonly isCutShort?: boolean;
   /** The header of the trace, to check that its faults fired. Omit it if the test crashed. */
   readonly header?: TraceHeader | undefined;
-  /** See `TestOptions`. */
+  /** Whether a sweep chose the random faults. Not all of them need to fire then. */
   readonly hasDrawnFaults?: boolean;
   readonly monitor?: SearchMonitor;
-  /** See `RunConfig`. */
+  /** Whether to skip expensive warnings that cannot change the verdict. */
   readonly omitsCostlyWarnings?: boolean;
 }
 
@@ -70,11 +70,11 @@ export interface Judgement {
   readonly verdict: RunVerdict;
   /** The content of results.edn. */
   readonly datum: DatumRecord;
-  /** See `RunResult`. */
+  /** Returns what went wrong, most serious first. */
   readonly listAnomalies: () => readonly Anomaly[];
   /** Computed when they are first read, because explaining takes longer than judging. */
   readonly findings: readonly Finding[];
-  /** See `RunResult`. */
+  /** Set if the verdict is unknown because the machine was suspended. */
   readonly wasSuspended?: boolean;
 }
 
@@ -86,7 +86,7 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
   const isComplete = header !== undefined && isCutShort !== true;
   const unfiredFaults = isComplete ? listUnfiredLines(run, header, workload) : [];
   const unfiredKinds = isComplete && checks.hasDrawnFaults !== true ? listUnfiredKinds(run, header) : [];
-  // A correct node may have nothing to send on a link, so a fault that met no message only gets a warning.
+  // A correct node may have nothing to send on a link, so a link fault that hit no message is only a warning.
   const unfiredLines = unfiredFaults.filter(({ wasLinkIdle }) => !wasLinkIdle).map(({ line }) => line);
   const missesPowerLoss = header !== undefined && hasUnsimulatedPowerLoss(run);
   const verdict = runCheckers(run, workload, {
@@ -104,6 +104,7 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
   });
   const getAnomalies = lazily(() => listAnomalies(run, verdict, isCutShort));
   const suspension = describeSuspension(run.machineLoad);
+  // A suspension can explain any late or missing reply, but not a wrong answer or an earlier exit.
   if (suspension !== null && !hasNodeExited(run) && !getAnomalies().some(isWrongAnswer)) {
     const headline = phrase("run-interrupted", { text: suspension });
     const checked = { valid: verdict.valid, results: explained.datum };
@@ -156,6 +157,7 @@ function runCheckers(
     ...(checks.finalPhase === true && { finalPhaseRules }),
   });
   const analysis = verdict.parts.get("workload")?.analysis;
+  // A bug in the user's model must end the command, instead of becoming an unknown verdict.
   if (analysis?.kind === "model-error") throw analysis.error.cause;
   return verdict;
 }

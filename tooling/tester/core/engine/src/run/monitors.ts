@@ -1,4 +1,4 @@
-/** The monitors that a `RunConfig` can ask for: on storms, events, messages and the budget. */
+/** The monitors that stop a run early: after a storm, too many events or messages, or an exceeded budget. */
 import { hasResendingStorm } from "@gossip-glomers/checkers";
 import { runOfEvents, type TraceEvent } from "@gossip-glomers/trace";
 import { MessageCounter } from "./message-counter.ts";
@@ -10,7 +10,7 @@ import { StormLimit } from "./storm-limit.ts";
 /** Returns the events so far. This may be slow, so it is called only to explain a crash or to look for a storm. */
 export type ListEvents = () => readonly TraceEvent[];
 
-/** Passes each event to all of a run's monitors, and stops with the first one that stops. */
+/** Passes each event to all of a run's monitors, and stops the run as soon as any of them does. */
 export class Monitors extends RunMonitor {
   readonly storm: StormLimit | undefined;
   readonly #all: RunMonitor[] = [];

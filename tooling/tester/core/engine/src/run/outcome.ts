@@ -10,13 +10,13 @@ import type {
   TraceEvent,
   TraceHeader,
 } from "@gossip-glomers/trace";
-import type { RealTimeNeed } from "../options/parsers.ts";
+import type { RealTimeNeed } from "../options/real-time-need.ts";
 import type { StoredPart } from "../stored/stored-part.ts";
 import type { Status } from "./status.ts";
 
 export type RunOutcome = JudgedOutcome<RunResult> | CrashedOutcome;
 
-/** Code that decides a verdict or a retry takes these two types, so that no finding can affect the decision. */
+/** These two types omit the findings. Code that decides a verdict or a retry uses them, so it cannot read one. */
 export type UnexplainedOutcome = JudgedOutcome<UnexplainedResult> | CrashedOutcome;
 export type UnexplainedResult = Omit<RunResult, "findings">;
 
@@ -65,7 +65,7 @@ export interface RunResult {
   readonly results: DatumRecord;
   /** Returns what went wrong, most serious first. Lazy, because it may index the whole trace. */
   readonly listAnomalies: () => readonly Anomaly[];
-  /** These only explain. Decisions about the run use `listAnomalies`. */
+  /** Findings only explain the verdict. Decisions about the run use `listAnomalies`. */
   readonly findings: readonly Finding[];
   readonly run: Run;
   /**
@@ -82,7 +82,7 @@ export interface RunResult {
   readonly wallClockDay?: string | undefined;
   /** The time of the last event. */
   readonly duration: Nanoseconds;
-  /** Set if the figures describe only the run up to this time, because the final phase follows. */
+  /** The message counts and latencies cover the run up to this time. Set if they exclude the final phase. */
   readonly figuresEnd?: Nanoseconds | undefined;
   /** The reason for which the run was aborted, or null if it completed. */
   readonly interrupted: string | null;
@@ -98,7 +98,7 @@ export interface RunResult {
   readonly workloadFile?: string | null;
 }
 
-/** How far a run that is still in progress has come. */
+/** The progress of a run that has not ended yet. */
 export interface RunProgress {
   /** The time of its latest operation, or null if it has stored none. */
   readonly elapsed: Nanoseconds | null;
@@ -117,7 +117,7 @@ export interface JudgedRun
     | "countServerBytes"
     | "workloadFile"
   > {
-  /** The command line that repeats it, if it is known. */
+  /** The command line that repeats the run, if it is known. */
   readonly again: string | null;
   /** See `RunResult`. */
   readonly interrupted?: string | null;

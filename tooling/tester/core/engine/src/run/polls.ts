@@ -9,11 +9,9 @@
 import {
   bodyField,
   classifyNemesisOperation,
-  isExactRecord,
   NEMESIS_OPERATIONS,
   type Operation,
   type OperationEvent,
-  printExactJson,
   type SendEvent,
 } from "@gossip-glomers/trace";
 
@@ -89,9 +87,4 @@ export class Polls {
     this.#awaitedStops.add(NEMESIS_OPERATIONS[known.kind].stop);
     this.#undisturbed.clear();
   }
-}
-
-/** Serializes a message body without its IDs, so that resent messages compare equal. */
-export function printWithoutIds({ body }: Pick<SendEvent, "body">): string {
-  return printExactJson(isExactRecord(body) ? { ...body, msg_id: null, in_reply_to: null } : body);
 }

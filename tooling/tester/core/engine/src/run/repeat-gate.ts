@@ -3,7 +3,7 @@
 import type { Clock, Envelope } from "@gossip-glomers/simulator";
 import { bodyField, isBetweenNodes } from "@gossip-glomers/trace";
 import { CirculationExperiment } from "./circulation-experiment.ts";
-import { printWithoutIds } from "./polls.ts";
+import { printWithoutIds } from "./message-bodies.ts";
 
 interface Rules {
   /** Whether the run has sent enough messages to start looking for repeats. */

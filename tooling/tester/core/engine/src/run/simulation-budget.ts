@@ -56,7 +56,7 @@ const REAL_RECOVERY_SECONDS = 10;
  * How many times we estimate the remaining traffic during the main phase. Later estimates use the same
  * interval.
  */
-const PROJECTIONS_PER_LOAD = 20;
+const PROJECTIONS_PER_MAIN_PHASE = 20;
 
 /**
  * If a traffic rate lasts this long, we assume that it will continue. The burst after a healed partition is
@@ -90,7 +90,7 @@ export class BudgetMeter {
   readonly #trafficBySecond = new Map<number, Traffic>();
   #endedIntervals = 0;
   #serverMessages = 0;
-  /** A sentence about the first thread that virtual time has slowed down. Such a thread takes many steps. */
+  /** Describes the first thread that virtual time slowed down, which may explain excess wake-ups. */
   #slowedThread: string | null = null;
 
   constructor(budget: SimulationBudget, length: RunLength) {
@@ -101,7 +101,7 @@ export class BudgetMeter {
       megabytes: Math.round(budget.megabytes * share),
     };
     this.#length = length;
-    this.#intervalNs = seconds(length.timeLimitSeconds) / PROJECTIONS_PER_LOAD;
+    this.#intervalNs = seconds(length.timeLimitSeconds) / PROJECTIONS_PER_MAIN_PHASE;
   }
 
   /**
@@ -123,11 +123,11 @@ export class BudgetMeter {
 
   /**
    * Projects how many more messages the run would send in real time, if the last full second's rate continued.
-   * Returns null if that rate would not exceed the budget, and so would never move the run.
+   * Returns null if that rate would not exceed the budget, so that the run stays in virtual time.
    */
   projectRealTimeMessages(at: Nanoseconds): number | null {
     const { timeLimitSeconds, recoverySeconds, maxMessages } = this.#length;
-    // A run with its own message limit never moves because of its message count.
+    // A run with its own message limit never switches to real time because of its message count.
     if (maxMessages !== undefined) return null;
     const now = at / seconds(1);
     const rate = this.#countDelivered("messages", Math.floor(now) - 1);
@@ -170,24 +170,27 @@ export class BudgetMeter {
     if (maxMessages === undefined && messages > this.#budget.messages)
       return describeExcess(messages, this.#budget.messages, "messages");
     const messagesUntilEnd = (maxMessages ?? Number.POSITIVE_INFINITY) - this.#serverMessages;
+    // The challenge's message limit may end the run early. Count only the bytes sent before then.
     const reachedShare = messages > messagesUntilEnd ? messagesUntilEnd / messages : 1;
     const megabytes = (this.#projectRest("bytes", now) * reachedShare) / BYTES_PER_MEGABYTE;
     if (megabytes > this.#budget.megabytes) return describeExcess(megabytes, this.#budget.megabytes, "MB");
     // Do not wait for the run to reach the output limit, where its trace takes the most memory.
     const totalMegabytes = this.#total.bytes / BYTES_PER_MEGABYTE + megabytes;
     if (totalMegabytes <= MAX_MEGABYTES_PER_RUN) return null;
-    return `At this rate the run sends ${format(totalMegabytes)} MB, and virtual time can hold only ${MAX_MEGABYTES_PER_RUN} MB.`;
+    return `At this rate the run sends ${formatAmount(totalMegabytes)} MB, and virtual time can hold only ${MAX_MEGABYTES_PER_RUN} MB.`;
   }
 
+  /** Returns the larger of the two estimates of the remaining traffic. */
   #projectRest(measure: Measure, now: number): number {
     const { timeLimitSeconds, recoverySeconds } = this.#length;
-    const untilEndOfLoad = (this.#total[measure] / now) * (timeLimitSeconds - now);
-    const untilEndOfRun = this.#findLastingRate(measure, now) * (timeLimitSeconds + recoverySeconds - now);
-    return Math.max(0, untilEndOfLoad, untilEndOfRun);
+    const untilEndOfMainPhase = (this.#total[measure] / now) * (timeLimitSeconds - now);
+    const untilEndOfRun =
+      this.#estimateBackgroundRate(measure, now) * (timeLimitSeconds + recoverySeconds - now);
+    return Math.max(0, untilEndOfMainPhase, untilEndOfRun);
   }
 
   /** Estimates the background traffic per second, meaning traffic not caused by client requests. */
-  #findLastingRate(measure: Measure, now: number): number {
+  #estimateBackgroundRate(measure: Measure, now: number): number {
     const { timeLimitSeconds } = this.#length;
     const firstSecond = Math.floor(now) - STEADY_SECONDS;
     const rates = Array.from({ length: STEADY_SECONDS }, (_, index) =>
@@ -202,7 +205,7 @@ export class BudgetMeter {
 
   /**
    * Counts one second's traffic, excluding dropped messages. Retries pile up during a partition, but stop
-   * when it heals, so they are not lasting traffic.
+   * when it heals, so they are not background traffic.
    */
   #countDelivered(measure: Measure, second: number): number {
     const traffic = this.#trafficBySecond.get(second);
@@ -220,7 +223,7 @@ export class BudgetMeter {
     const timers = (this.#length.countSteps?.() ?? 0) - this.#total.messages;
     const rate = timers / now;
     if (rate <= limit) return null;
-    const excess = `Beyond one step for each message, the nodes take ${format(rate)} steps a second, and virtual time is faster only up to ${format(limit)}.`;
+    const excess = `Beyond one step for each message, the nodes take ${formatAmount(rate)} steps a second, and virtual time is faster only up to ${formatAmount(limit)}.`;
     return this.#slowedThread === null ? excess : `${this.#slowedThread} ${excess}`;
   }
 }
@@ -229,10 +232,10 @@ function createTraffic(): Traffic {
   return { messages: 0, bytes: 0, drops: 0 };
 }
 
-function format(amount: number): string {
+function formatAmount(amount: number): string {
   return Math.ceil(amount).toLocaleString("en-US");
 }
 
 function describeExcess(projected: number, budget: number, unit: string): string {
-  return `At this rate the run sends another ${format(projected)} ${unit}, and virtual time is faster only up to ${format(budget)} ${unit}.`;
+  return `At this rate the run sends another ${formatAmount(projected)} ${unit}, and virtual time is faster only up to ${formatAmount(budget)} ${unit}.`;
 }

@@ -6,7 +6,7 @@
  * successfully.
  */
 import type { NodeFaultEvent, Run } from "@gossip-glomers/trace";
-import type { RealTimeNeed } from "../options/parsers.ts";
+import type { RealTimeNeed } from "../options/real-time-need.ts";
 
 /** Excludes unsupported calls, which are recorded as faults but are not the node's mistake. */
 export function isNodesFault({ fault }: NodeFaultEvent): boolean {

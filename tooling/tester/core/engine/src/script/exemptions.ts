@@ -1,5 +1,5 @@
 /**
- * Excuses failures that even a correct node cannot avoid under a script. For example, a script may send its
+ * Exempts failures that even a correct node cannot avoid under a script. For example, a script may send its
  * only read to a partitioned node. We must not report "no read ever succeeded" for that run, because a shrunk
  * script has to pass once the bug is fixed.
  */
@@ -15,7 +15,7 @@ import {
   STATE_ERROR_NAMES,
 } from "@gossip-glomers/trace";
 
-/** Errors that no injected fault can excuse. */
+/** No injected fault can cause these errors, so they are never exempt. */
 const REJECTIONS: ReadonlySet<string> = new Set(["not-supported", "malformed-request"]);
 
 /** Whether this scripted operation could fail with the same error on a correct node. */

@@ -1,5 +1,5 @@
 /**
- * Finds the lines of a script whose faults never fired. Such a run tests less than its author believes. For
+ * Finds the lines of a script whose faults never fired. Such a run tests less than the user believes. For
  * example, an edit to the node may have moved the event that a kill waits for.
  *
  * A line is listed only if the trace proves that it did not fire. If a fault may have come from either of two
@@ -70,11 +70,13 @@ const groupMessagesByLink = perRun((run) =>
   Map.groupBy([...run.messages.values()], ({ src, dest }) => `${src}->${dest}`),
 );
 
+/** Whether any message was sent on one of the fault's links while the fault was active. */
 function mayHaveHitMessage(run: Run, fault: ScriptedFault, nodes: readonly string[]): boolean {
-  const since = listFaults(run).filter(({ kind, from }) => kind === "links" && from >= fault.from);
-  // The nemesis may act late, so use the intervals in the trace. It starts a new one whenever a link fault
-  // starts or ends.
-  const end = (since.findLast(({ from }) => from < fault.to) ?? since[0])?.to ?? fault.to;
+  // The nemesis may act late, so take the end time from the trace. The trace starts a new interval whenever any
+  // link fault starts or ends, so one script line may span several intervals.
+  const intervals = listFaults(run).filter(({ kind, from }) => kind === "links" && from >= fault.from);
+  const lastInterval = intervals.findLast(({ from }) => from < fault.to) ?? intervals[0];
+  const end = lastInterval?.to ?? fault.to;
   return expandToLinks(fault.targets, nodes).some(([src, dest]) => {
     const messages = groupMessagesByLink(run).get(`${src}->${dest}`) ?? [];
     return messages.some(({ at }) => fault.from <= at && at <= end);
@@ -84,12 +86,19 @@ function mayHaveHitMessage(run: Run, fault: ScriptedFault, nodes: readonly strin
 /** Whether the nemesis performed the line's operation, and recorded that it affected none of the nodes. */
 function wasSkipped({ history }: Run, { from, targets }: ScriptedFault, f: string): boolean {
   const operations = history.filter((op) => op.process === "nemesis" && op.f === f && op.time >= from);
-  const invocation = operations.findIndex(({ value }) => isVector(value) && value.join() === targets.join());
-  const affected = invocation === -1 ? null : operations[invocation + 1]?.value;
+  const position = operations.findIndex(({ value }) => isVector(value) && value.join() === targets.join());
+  if (position === -1) return false;
+  // The completion follows its invocation, and maps each affected node to a result.
+  const affected = operations[position + 1]?.value;
   return affected instanceof Map && affected.size === 0;
 }
 
-/** Lines that wait for the same event of the same node fire in order, and each needs a kill of its own. */
+/**
+ * Whether the trace contains a kill for a line that waits for an event, such as `kill n1 after send`. Lines that
+ * wait for the same event on the same node fire in order, so the nth such line needs an nth matching kill.
+ *
+ * @param earlier - the script's faults that start before `fault`
+ */
 function mayHaveBeenTriggered(
   run: Run,
   fault: ScriptedFault,
@@ -97,7 +106,7 @@ function mayHaveBeenTriggered(
   earlier: readonly ScriptedFault[],
 ): boolean {
   const { verb, point, from } = fault;
-  const waitsAhead = (other: ScriptedFault): boolean =>
+  const waitsForSameEvent = (other: ScriptedFault): boolean =>
     other.verb === verb &&
     other.targets.includes(node) &&
     isAtPoint(other.point ?? null, point) &&
@@ -109,10 +118,11 @@ function mayHaveBeenTriggered(
     (actual.lost === null) === (verb === "kill") &&
     isAtPoint(actual.point, point);
   const kills = listFaults(run).filter(isMatchingKill);
-  return kills.slice(earlier.filter(waitsAhead).length).some((kill) => kill.from >= from);
+  const unclaimedKills = kills.slice(earlier.filter(waitsForSameEvent).length);
+  return unclaimedKills.some((kill) => kill.from >= from);
 }
 
-/** Ignores `occurrence`, which a script and a history count differently. */
+/** Whether two crash points match. Ignores `occurrence`, which a script and a history count differently. */
 function isAtPoint(actual: CrashPoint | null, wanted: CrashPoint | undefined): boolean {
   if (actual === null || wanted === undefined) return false;
   const hasType = wanted.type === null || wanted.type === actual.type;

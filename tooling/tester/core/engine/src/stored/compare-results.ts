@@ -12,19 +12,9 @@ import {
   type Validity,
 } from "@gossip-glomers/checkers";
 import { type Phrase, phrase } from "@gossip-glomers/diagnostics";
-import {
-  type Datum,
-  type DatumRecord,
-  EdnList,
-  isRecord,
-  isVector,
-  itemsOf,
-  Keyword,
-  printEdn,
-  recordOf,
-  Tagged,
-} from "@gossip-glomers/trace";
+import { type Datum, type DatumRecord, isRecord, itemsOf, Keyword, printEdn } from "@gossip-glomers/trace";
 import { isTransactional } from "../workloads/registry.ts";
+import { stripTimeFields } from "./time-fields.ts";
 
 export interface Difference {
   /** The path in results.edn, such as `workload.stable-latencies.0.5`. */
@@ -66,7 +56,7 @@ export interface ComparisonOptions {
   readonly workload: string;
   /** Whether the history has timestamps. */
   readonly timed: boolean;
-  /** Whether the stored figures may include the final phase, which ours exclude. */
+  /** Whether an earlier release stored the results, and may have counted the final phase. We exclude it. */
   readonly hasOtherFigures?: boolean;
 }
 
@@ -171,65 +161,15 @@ function compareWorkload(
 /** Keeps the part of a `:workload` result that depends on the history alone, and not on the machine. */
 function keepDeterministic(workload: string, result: DatumRecord): DatumRecord {
   // Jepsen lists the errors in hash order.
-  if (workload === "echo") return { ...result, errors: (itemsOf(result.errors) ?? []).toSorted(byIdentity) };
+  if (workload === "echo")
+    return { ...result, errors: (itemsOf(result.errors) ?? []).toSorted(compareByIdentity) };
   if (workload === "lin-kv") return comparableLinKvResult(result);
   return workload === "kafka" ? comparableKafkaResult(result) : result;
 }
 
 /** An arbitrary order that does not depend on the order of a map's keys. */
-function byIdentity(a: Datum, b: Datum): number {
+function compareByIdentity(a: Datum, b: Datum): number {
   return `${identityOf(a)}` < `${identityOf(b)}` ? -1 : 1;
-}
-
-/** The result fields that depend on timestamps, and are meaningless for an untimed history. */
-const TIME_FIELDS: ReadonlySet<string> = new Set([
-  "worst-stale",
-  "stale",
-  "stale-count",
-  "stable-latencies",
-  "lost-latencies",
-  "worst-realtime-lag",
-  "time",
-]);
-
-/** Removes the times and durations from `:workload`. For an untimed history they would be wrong. */
-export function withoutDurations(results: DatumRecord, workload: string): DatumRecord {
-  if (!isRecord(results.workload)) return results;
-  const fields = Object.entries(results.workload).filter(([name]) => !TIME_FIELDS.has(name));
-  const figures = Object.fromEntries(fields);
-  return { ...results, workload: workload === "kafka" ? withoutTimestamps(figures) : figures };
-}
-
-/**
- * Removes the `time` fields from kafka anomalies and their operations. Leaves each operation's `value`
- * untouched, because it is user data.
- */
-function withoutTimestamps(datum: Datum): Datum {
-  if (datum instanceof Tagged) return new Tagged(datum.tag, withoutTimestamps(datum.value));
-  if (datum instanceof EdnList) return new EdnList(datum.items.map(withoutTimestamps));
-  if (isVector(datum)) return datum.map(withoutTimestamps);
-  if (!isRecord(datum)) return datum;
-  const entries: [string, Datum][] = [];
-  for (const [name, value] of Object.entries(datum)) {
-    if (name === "time" || value === undefined) continue;
-    entries.push([name, name === "value" ? value : withoutTimestamps(value)]);
-  }
-  return recordOf(entries);
-}
-
-/** Removes the time fields at every depth, and replaces each operation with its index. */
-function stripTimeFields(record: DatumRecord): DatumRecord {
-  const entries = Object.entries(record).filter(([name]) => !TIME_FIELDS.has(name));
-  return recordOf(entries.map(([name, value]) => [name, stripTimes(value ?? null)]));
-}
-
-function stripTimes(datum: Datum): Datum {
-  if (datum instanceof Tagged) return stripTimes(datum.value);
-  const items = itemsOf(datum);
-  if (items !== null) return items.map(stripTimes);
-  if (datum instanceof Map) return new Map([...datum].map(([key, value]) => [key, stripTimes(value)]));
-  if (!isRecord(datum)) return datum;
-  return datum.index !== undefined && datum.process !== undefined ? datum.index : stripTimeFields(datum);
 }
 
 /** Matches the anomaly kinds that are found by a cycle search. */
@@ -246,8 +186,8 @@ function compareTransactional(
   stored: DatumRecord,
   isPlainJepsen: boolean,
 ): readonly AnyDifference[] {
-  const ourKinds = sortedNames(ours["anomaly-types"]);
-  const storedKinds = sortedNames(stored["anomaly-types"]);
+  const ourKinds = listSortedNames(ours["anomaly-types"]);
+  const storedKinds = listSortedNames(stored["anomaly-types"]);
   const differences: AnyDifference[] = [];
   for (const { kind, isOurs, expectedBecause } of compareKinds(ourKinds, storedKinds)) {
     const field = "workload.anomaly-types";
@@ -266,8 +206,8 @@ function compareTransactional(
     if (difference.ours !== difference.stored) differences.push(difference);
   }
   for (const name of ["not", "also-not"]) {
-    const ourModels = sortedNames(ours[name]);
-    const storedModels = sortedNames(stored[name]);
+    const ourModels = listSortedNames(ours[name]);
+    const storedModels = listSortedNames(stored[name]);
     if (ourModels.join() === storedModels.join()) continue;
     const difference = { field: `workload.${name}`, ours: ourModels, stored: storedModels };
     const isDroppedTimeout = storedKinds.length === 0 && storedModels.length > 0;
@@ -277,7 +217,7 @@ function compareTransactional(
   return differences;
 }
 
-function sortedNames(datum: Datum | undefined): readonly string[] {
+function listSortedNames(datum: Datum | undefined): readonly string[] {
   const items = datum instanceof Set ? [...datum] : (itemsOf(datum) ?? []);
   return items.map((item) => (item instanceof Keyword ? item.name : String(item))).sort();
 }
@@ -302,19 +242,21 @@ function compareVerdict(ours: DatumRecord, stored: DatumRecord): readonly AnyDif
   const differences = diff("valid?", ours["valid?"] ?? null, stored["valid?"] ?? null);
   const ourVerdict = toValidity(ours["valid?"]);
   const havePlotsFailed = PLOT_PARTS.some((name) => !hasPassed(stored, name));
-  if (havePlotsFailed && ourVerdict === verdictWithout(stored, PLOT_PARTS)) {
+  if (havePlotsFailed && ourVerdict === mergeVerdictsExcept(stored, PLOT_PARTS)) {
     return markExpected(differences, EXPECTED_DIFFERENCES.plotsFailed);
   }
   const isExplainedByGivingUp =
     hasGivenUp(stored.workload) &&
-    (ourVerdict === false || ourVerdict === verdictWithout(stored, ["workload"]));
+    (ourVerdict === false || ourVerdict === mergeVerdictsExcept(stored, ["workload"]));
   if (isExplainedByGivingUp) return markExpected(differences, EXPECTED_DIFFERENCES.checkerGaveUp);
   if (differences.length === 0) return differences;
 
+  // Find the stored checkers that did not pass, and that we do not run.
   const checkers = Object.keys(stored).filter((name) => ours[name] === undefined && !hasPassed(stored, name));
-  // Without a part named `workload`, one of these may be the checker of the history, which we do repeat.
+  // Require a stored part named `workload`. Without it, one of `checkers` may be the history's own checker under
+  // another name, and a disagreement with that checker is real.
   const areFurtherCheckers = checkers.length > 0 && isFromPlainJepsen(stored) && isRecord(stored.workload);
-  if (areFurtherCheckers && ourVerdict === verdictWithout(stored, checkers))
+  if (areFurtherCheckers && ourVerdict === mergeVerdictsExcept(stored, checkers))
     return markExpected(differences, phrase("excuse-other-checkers", { checkers }));
   const reasons = checkers.flatMap((name) =>
     diff(`${name}.valid?`, null, getPart(stored, name)["valid?"] ?? null),
@@ -338,7 +280,7 @@ function getPart(results: DatumRecord, name: string): DatumRecord {
 }
 
 /** Merges the verdicts of the stored parts, except the excluded ones. */
-function verdictWithout(stored: DatumRecord, excludedParts: readonly string[]): Validity {
+function mergeVerdictsExcept(stored: DatumRecord, excludedParts: readonly string[]): Validity {
   const names = Object.keys(stored).filter((name) => !excludedParts.includes(name));
   const verdicts = names.map((name) => getPart(stored, name)["valid?"]);
   return mergeValidity(verdicts.filter((verdict) => verdict !== undefined).map(toValidity));

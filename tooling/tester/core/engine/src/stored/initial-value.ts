@@ -59,20 +59,28 @@ function findAlternativeStart(history: readonly Operation[], workload: string): 
   return workload === "txn-rw-register" ? findTxnStart(history) : null;
 }
 
-function findRegisterStart(history: readonly Operation[]): AlternativeStart | null {
-  const isKeyed = history.some(hasKey);
+/** The evidence that a register history contains about its initial value. */
+interface InitialValueEvidence {
+  readonly keys: readonly Datum[];
+  readonly hasNilRead: boolean;
+  /** The first value in `COMMON_INITIAL_VALUES` that an early operation observed. */
+  readonly commonValue: Datum | undefined;
+  /** The first value that an early operation observed, although no write of it had been invoked. */
+  readonly unwrittenValue: Datum | undefined;
+}
+
+/**
+ * Looks at the values that early reads and cas operations observed. An operation is *early* if it began before the
+ * first update of its key completed, so that it may have seen the initial value.
+ */
+function collectEvidence(history: readonly Operation[], isKeyed: boolean): InitialValueEvidence {
   const keys = new Map<Identity, Datum>();
-  const writtenKeys = new Set<Identity>();
-  /**
-   * A process is *early* if it started its current operation before the first write to that key completed.
-   */
+  const updatedKeys = new Set<Identity>();
+  const keysReadAsNil = new Set<Identity>();
+  /** The processes whose current operation is early. */
   const earlyProcesses = new Set<Operation["process"]>();
-  /**
-   * The `[key, value]` pair of every write invoked so far. (`emptyKeys`, below, tracks the keys for which a
-   * read returned nil.)
-   */
-  const knownValues = new Set<Identity>();
-  const emptyKeys = new Set<Identity>();
+  /** The `[key, value]` pair of every update invoked so far. */
+  const invokedWrites = new Set<Identity>();
   let commonValue: Datum | undefined;
   let unwrittenValue: Datum | undefined;
   for (const { process, type, f, value } of history) {
@@ -80,27 +88,44 @@ function findRegisterStart(history: readonly Operation[]): AlternativeStart | nu
     const [key = null, argument = null] = isKeyed && isVector(value) ? value : [null, value];
     const keyId = identityOf(key);
     keys.set(keyId, key);
+
     if (type === "invoke") {
-      if (writtenKeys.has(keyId)) earlyProcesses.delete(process);
+      if (updatedKeys.has(keyId)) earlyProcesses.delete(process);
       else earlyProcesses.add(process);
-      const written = f === "cas" ? (itemsOf(argument)?.[1] ?? null) : argument;
-      if (f !== "read") knownValues.add(identityOf([key, written]));
+      if (f !== "read") invokedWrites.add(identityOf([key, getWrittenValue(f, argument)]));
       continue;
     }
-    if (f !== "read") writtenKeys.add(keyId);
+
+    if (f !== "read") updatedKeys.add(keyId);
     if (f === "write") continue;
-    const observed = f === "cas" ? (itemsOf(argument)?.[0] ?? null) : argument;
-    if (observed === null) emptyKeys.add(keyId);
-    if (!earlyProcesses.has(process) || emptyKeys.has(keyId)) continue;
+    const observed = getObservedValue(f, argument);
+    if (observed === null) keysReadAsNil.add(keyId);
+    if (!earlyProcesses.has(process) || keysReadAsNil.has(keyId)) continue;
     if (COMMON_INITIAL_VALUES.includes(observed)) commonValue ??= observed;
-    if (!knownValues.has(identityOf([key, observed]))) unwrittenValue ??= observed;
+    if (!invokedWrites.has(identityOf([key, observed]))) unwrittenValue ??= observed;
   }
-  const isLikely = commonValue !== undefined && emptyKeys.size === 0;
+  return { keys: [...keys.values()], hasNilRead: keysReadAsNil.size > 0, commonValue, unwrittenValue };
+}
+
+/** The argument of a cas is `[from to]`. A cas writes `to`, and a successful cas has observed `from`. */
+function getWrittenValue(f: string, argument: Datum): Datum {
+  return f === "cas" ? (itemsOf(argument)?.[1] ?? null) : argument;
+}
+
+function getObservedValue(f: string, argument: Datum): Datum {
+  return f === "cas" ? (itemsOf(argument)?.[0] ?? null) : argument;
+}
+
+/** Guesses the registers' initial value, and prepends a write of that value to each key. */
+function findRegisterStart(history: readonly Operation[]): AlternativeStart | null {
+  const isKeyed = history.some(hasKey);
+  const { keys, hasNilRead, commonValue, unwrittenValue } = collectEvidence(history, isKeyed);
+  const isLikely = commonValue !== undefined && !hasNilRead;
   const initialValue = isLikely ? commonValue : unwrittenValue;
   if (initialValue === undefined) return null;
 
   const initialWrites: Operation[] = [];
-  for (const key of keys.values()) {
+  for (const key of keys) {
     const value = isKeyed ? [key, initialValue] : initialValue;
     const invocation: Operation = { index: 0, time: 0, type: "invoke", process: 0, f: "write", value };
     initialWrites.push(invocation, { ...invocation, type: "ok" });

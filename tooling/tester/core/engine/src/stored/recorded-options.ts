@@ -37,6 +37,9 @@ export type RecordedOptions = {
  */
 const VERSION = 3;
 
+/** Challenges 3d and 3e use this many nodes. */
+const EFFICIENT_BROADCAST_NODES = "25";
+
 /** The virtual start date used by releases that did not record one. */
 const FORMER_START_DATE = "2026-01-01";
 
@@ -59,11 +62,11 @@ export function toRecordedStartDate({ subject, startDate }: TestOptions): string
 
 /** Returns null if run.json is missing or malformed, or if `glomers test` cannot repeat the run. */
 export function readRecordedOptions(directory: string, files: Files): RecordedOptions | null {
-  const content = readRunJson(directory, files);
-  const recorded = parseRecordedOptions(content);
+  const runJson = readRunJson(directory, files);
+  const recorded = parseRecordedOptions(runJson);
   if (recorded === null) return null;
   const { testArguments } = recorded;
-  const defaults = listFormerDefaults(testArguments, content);
+  const defaults = listFormerDefaults(testArguments, runJson);
   return { ...recorded, testArguments: [...withoutRemovedFlags(testArguments), ...defaults] };
 }
 
@@ -72,9 +75,9 @@ export function updateRepeatCommand(command: string, directory: string, files: F
   const words = splitQuotedCommand(command);
   const subcommand = findRepeatSubcommand(words);
   if (subcommand < 0) return command;
-  const content = readRunJson(directory, files);
-  const defaults = listFormerDefaults(words, content);
-  const kept = withoutRejectedFlags(words, content);
+  const runJson = readRunJson(directory, files);
+  const defaults = listFormerDefaults(words, runJson);
+  const kept = withoutRejectedFlags(words, runJson);
   if (defaults.length === 0 && kept.length === words.length) return command;
   return kept
     .toSpliced(subcommand + 1, 0, ...defaults)
@@ -83,22 +86,22 @@ export function updateRepeatCommand(command: string, directory: string, files: F
 }
 
 /**
- * Whether a default has changed, or a flag was removed, since the run was stored. If so, the commands in its folder and HTML report
- * no longer repeat the run.
+ * Whether a default has changed, or a flag was removed, since the run was stored. If so, the commands in the run's
+ * folder and HTML report no longer repeat it.
  */
 export function hasFormerDefaults(directory: string, files: Files): boolean {
-  const content = readRunJson(directory, files);
-  const words = splitCommand(content);
+  const runJson = readRunJson(directory, files);
+  const words = readCommandWords(runJson);
   return (
-    listFormerDefaults(words, content).length > 0 ||
-    withoutRejectedFlags(words, content).length < words.length
+    listFormerDefaults(words, runJson).length > 0 ||
+    withoutRejectedFlags(words, runJson).length < words.length
   );
 }
 
 /** Removes the flags that `glomers test` no longer has, and those that it rejects for having no effect. */
-function withoutRejectedFlags(words: readonly string[], content: unknown): readonly string[] {
+function withoutRejectedFlags(words: readonly string[], runJson: unknown): readonly string[] {
   const kept = withoutRemovedFlags(words);
-  const recorded = parseRecordedOptions(content);
+  const recorded = parseRecordedOptions(runJson);
   if (recorded === null) return kept;
   try {
     const options = parseTestArguments(withoutRemovedFlags(recorded.testArguments));
@@ -113,22 +116,23 @@ function withoutRejectedFlags(words: readonly string[], content: unknown): reado
 
 /** Returns the version of glomers that stored the run. */
 export function readRelease(directory: string, files: Files): unknown {
-  const content = readRunJson(directory, files);
-  return isObject(content) && "workbench" in content ? content.workbench : null;
+  const runJson = readRunJson(directory, files);
+  return isObject(runJson) && "workbench" in runJson ? runJson.workbench : null;
 }
 
-/** Whether the run is from a release that counted the final phase in its figures. */
+/** Whether the run is from a release that included the final phase in its message counts and latencies. */
 export function hasFormerFigures(directory: string, files: Files): boolean {
-  return hasOptionalFinalPhase(parseRecordedOptions(readRunJson(directory, files)));
+  return isBeforeVersion3(parseRecordedOptions(readRunJson(directory, files)));
 }
 
-function hasOptionalFinalPhase(recorded: RecordedOptions | null): boolean {
+function isBeforeVersion3(recorded: RecordedOptions | null): boolean {
   return (recorded?.version ?? 0) <= 2;
 }
 
-/** Up to version 2, `--jitter` was off by default even for challenges 3d and 3e, which simulate 25 nodes. */
+/** Up to version 2, `--jitter` was off by default even for challenges 3d and 3e. Returns the flag that keeps it off. */
 function listFormerJitter({ testArguments: args }: RecordedOptions): readonly string[] {
-  const mayMatch = readFlag(args, "--node-count") === "25" && readFlag(args, "--module") !== null;
+  const mayMatch =
+    readFlag(args, "--node-count") === EFFICIENT_BROADCAST_NODES && readFlag(args, "--module") !== null;
   return mayMatch && !args.includes("--jitter") ? ["--no-jitter"] : [];
 }
 
@@ -137,47 +141,49 @@ function readRunJson(directory: string, files: Files): unknown {
 }
 
 /** Returns the arguments to add to a stored run's `args`, to restore defaults that have changed since. */
-function listFormerDefaults(args: readonly string[], content: unknown): readonly string[] {
+function listFormerDefaults(args: readonly string[], runJson: unknown): readonly string[] {
   const defaults: string[] = [];
-  const recorded = parseRecordedOptions(content);
+  const recorded = parseRecordedOptions(runJson);
   if (recorded !== null && recorded.version === undefined) {
+    // Unversioned runs had no default latency in virtual time, and always used `--even-turns`.
     const needsLatency = readFlag(args, "--latency") === null && readFlag(args, "--module") !== null;
     if (needsLatency) defaults.push("--latency", readFlag(recorded.testArguments, "--latency") ?? "0");
     defaults.push(runOptions.evenTurns.flags);
   }
-  if (recorded !== null && hasOptionalFinalPhase(recorded))
+  if (recorded !== null && isBeforeVersion3(recorded))
     defaults.push(...listFormerFinalPhase(args), ...listFormerJitter(recorded));
-  const startDate = readStartDate(content);
+  const startDate = readStartDate(runJson);
   const needsDate = startDate !== null && startDate !== DEFAULT_START_DATE;
   if (needsDate && readFlag(args, "--start-date") === null) defaults.push("--start-date", startDate);
   return defaults;
 }
 
-/** Returns null for a run in real time. */
-function readStartDate(content: unknown): string | null {
-  if (!isObject(content)) return null;
-  if ("startDate" in content) return typeof content.startDate === "string" ? content.startDate : null;
-  const recorded = parseRecordedOptions(content);
+/** Returns the day on which the run's virtual wall clock started, or null for a run in real time. */
+function readStartDate(runJson: unknown): string | null {
+  if (!isObject(runJson)) return null;
+  if ("startDate" in runJson) return typeof runJson.startDate === "string" ? runJson.startDate : null;
+  const recorded = parseRecordedOptions(runJson);
   if (recorded !== null)
     return readFlag(recorded.testArguments, "--module") === null ? null : FORMER_START_DATE;
   // Some runs record no options, because only `explore` can reproduce their message order. Those runs always
   // use virtual time.
-  const words = splitCommand(content);
+  const words = readCommandWords(runJson);
   return words[findRepeatSubcommand(words)] === "explore" ? FORMER_START_DATE : null;
 }
 
-function splitCommand(content: unknown): readonly string[] {
-  return isObject(content) && typeof content.command === "string" ? splitShellWords(content.command) : [];
+function readCommandWords(runJson: unknown): readonly string[] {
+  return isObject(runJson) && typeof runJson.command === "string" ? splitShellWords(runJson.command) : [];
 }
 
 function readFlag(args: readonly string[], flag: string): string | null {
   return parseStoredFlag(args, [flag], String);
 }
 
-function parseRecordedOptions(content: unknown): RecordedOptions | null {
-  if (!isObject(content)) return null;
-  if ("options" in content) return isRecordedOptions(content.options) ? content.options : null;
-  return typeof content.command === "string" ? migrateCommand(content.command) : null;
+/** Reads the `options` field of run.json. Older releases lack that field, so it falls back to their `command`. */
+function parseRecordedOptions(runJson: unknown): RecordedOptions | null {
+  if (!isObject(runJson)) return null;
+  if ("options" in runJson) return isRecordedOptions(runJson.options) ? runJson.options : null;
+  return typeof runJson.command === "string" ? migrateCommand(runJson.command) : null;
 }
 
 /**
