@@ -163,7 +163,7 @@ describe("lin-kv", () => {
   test.each<[string, (key: number) => string]>([
     ["in turn", (key) => `n${key % 3}`],
     ["in blocks", (key) => `n${Math.floor(key / 4) % 3}`],
-  ])("passes shards that refuse foreign keys, which are dealt out %s", async (_, findOwner) => {
+  ])("passes shards that refuse each other's keys, which are dealt out %s", async (_, findOwner) => {
     const script = [0, 1, 2, 4, 8].map((key) => `1s ${findOwner(key)} write [${key} 3]`);
     const result = await run("-w lin-kv --node-count 3", createShards(findOwner), ...script);
     expect(summarize(result)).toEqual([true]);

@@ -79,8 +79,11 @@ test.each([
   [900, undefined],
   [4_000, true],
   [40_000, undefined],
-])("after a stall of %d ms, a timeout counts as an excused delay: %s", async (stallMs, isExempt) => {
-  const { hasDelayFromLoad, findings } = await judge(silent, stallMs);
-  expect(hasDelayFromLoad).toBe(isExempt);
-  expect(findings.some(({ kind }) => kind === "busy-machine")).toBe(isExempt === true);
-});
+])(
+  "after a stall of %d ms, a timeout is attributed to the machine's load: %s",
+  async (stallMs, isDueToLoad) => {
+    const { hasDelayFromLoad, findings } = await judge(silent, stallMs);
+    expect(hasDelayFromLoad).toBe(isDueToLoad);
+    expect(findings.some(({ kind }) => kind === "busy-machine")).toBe(isDueToLoad === true);
+  },
+);

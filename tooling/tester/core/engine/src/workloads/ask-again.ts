@@ -43,25 +43,25 @@ import {
   wireJson,
 } from "@gossip-glomers/trace";
 import {
-  type Ask,
   computePatience,
   createStage,
   type FinalOptions,
   type FinalPhase,
+  type FinalRequest,
   findUnusedKey,
   mapNodes,
   reviewStages,
 } from "./final-phase.ts";
 
 /** Describes how to retry one type of request in the final phase. */
-export interface Renewal {
+export interface RetryRule {
   /**
    * Returns the fields to change when the failed request is copied for a retry.
    *
    * @param newValue - a value that no other request uses. Clients never send a value twice, and a node may
    * rely on that.
    */
-  renew(request: ExactRecord, newValue: number, history: readonly Operation[]): ExactRecord;
+  changeFields(request: ExactRecord, newValue: number, history: readonly Operation[]): ExactRecord;
   /**
    * Whether to retry a failed request even if the node has since answered other requests of this type. Set this
    * if those answers do not prove that the node has recovered.
@@ -71,124 +71,146 @@ export interface Renewal {
    * Whether to skip the retry after an error reply. Set this if an earlier stage already checks that this
    * request type succeeds.
    */
-  readonly hasSucceededEarlier?: true;
+  readonly isCheckedByEarlierStage?: true;
   /**
-   * Replaces `renew` after an error reply. Returns a request that the node must accept, or null if there is
+   * Replaces `changeFields` after an error reply. Returns a request that the node must accept, or null if there is
    * none. Define this if retrying a copy would prove nothing, because a correct node may reject the copy with
    * any error code.
    */
-  renewRefused?(history: readonly Operation[]): ExactRecord | null;
+  createAcceptableRequest?(history: readonly Operation[]): ExactRecord | null;
 }
 
 /** The request types that may be retried. */
-export type Renewals = { readonly [type: string]: Renewal };
+export type RetryRules = { readonly [type: string]: RetryRule };
 
 type Payload = { readonly [field: string]: Json };
 
-export function addLastStages(finalPhase: FinalPhase, renewals: Renewals): FinalPhase {
+/** Appends the two retry stages to a workload's final phase. */
+export function addRetryStages(finalPhase: FinalPhase, retryRules: RetryRules): FinalPhase {
   return {
     ...finalPhase,
     listStages: (options) => [
       ...finalPhase.listStages(options),
-      askAfterTimeouts(finalPhase, renewals, options),
-      askAfterErrors(finalPhase, renewals, options),
+      retryAfterTimeouts(finalPhase, retryRules, options),
+      retryAfterErrors(finalPhase, retryRules, options),
     ],
   };
 }
 
-function askAfterTimeouts(finalPhase: FinalPhase, renewals: Renewals, options: FinalOptions): FinalStage {
+function retryAfterTimeouts(
+  finalPhase: FinalPhase,
+  retryRules: RetryRules,
+  options: FinalOptions,
+): FinalStage {
   const { nodes } = options;
   return (history, failedRequests) => {
-    const listAsks = (client: number): readonly Ask[] => {
-      const asks: Ask[] = [];
+    const listRequests = (client: number): readonly FinalRequest[] => {
+      const requests: FinalRequest[] = [];
       for (const request of failedRequests?.hung ?? []) {
         const { node, body } = request;
-        const renewal = renewals[String(body.type)];
-        if (node !== nodes[client] || renewal === undefined) continue;
-        if (!isStillFailing(request, renewals)) continue;
+        const rule = retryRules[String(body.type)];
+        if (node !== nodes[client] || rule === undefined) continue;
+        if (!isStillFailing(request, retryRules)) continue;
         const firstNewValue = findUnusedValue(history) + client;
-        asks.push((attempts) => {
+        requests.push((attempts) => {
           const newValue = firstNewValue + attempts.length * nodes.length;
-          return { f: ASK_AGAIN, value: { ...body, ...renewal.renew(body, newValue, history) } };
+          return { f: ASK_AGAIN, value: { ...body, ...rule.changeFields(body, newValue, history) } };
         });
       }
-      return asks;
+      return requests;
     };
-    return createStage(finalPhase, options, () => mapNodes(options, listAsks))(history);
+    return createStage(finalPhase, options, () => mapNodes(options, listRequests))(history);
   };
 }
 
-function askAfterErrors(finalPhase: FinalPhase, renewals: Renewals, options: FinalOptions): FinalStage {
-  const patience = computePatience(options.recoverySeconds);
-  const hasLeader = finalPhase.allowsSingleLeader === true;
+function retryAfterErrors(finalPhase: FinalPhase, retryRules: RetryRules, options: FinalOptions): FinalStage {
   return (history, failedRequests = { hung: [], refused: [] }) => {
-    const refused = failedRequests.refused.filter((request) => isStillFailing(request, renewals));
-    const unserved = listUnserved(finalPhase, options, { ...failedRequests, refused }, history);
-    if (unserved.length === 0 || hasAlreadyFailed(finalPhase, options, history)) return phases();
-    const firstNewValue = findValueAfterCopies(history);
-    const stages: Generator[] = [];
-    for (const [type, requests] of Map.groupBy(unserved, ({ body }) => String(body.type))) {
-      const renewal = renewals[type];
-      const [first] = requests;
-      if (first === undefined || renewal === undefined || renewal.hasSucceededEarlier === true) continue;
-      const acceptable = renewal.renewRefused?.(history);
-      if (acceptable === null) continue;
-      const toTurn = ({ thread, body }: UnservedRequest): Turn => ({
-        thread,
-        createOp(attempts) {
-          const changes = acceptable ?? renewal.renew(body, firstNewValue + attempts.length, history);
-          return { f: ASK_AGAIN, value: { ...body, ...changes }, final: true };
-        },
-        isSettledBy: (attempt) => isServed(attempt, finalPhase),
-      });
-      // Once one node has accepted `acceptable`, the others need not accept it again.
-      const refusers = acceptable === undefined ? requests : [first];
-      const asked = hasLeader ? mapNodes(options, (thread) => ({ ...first, thread })) : refusers;
-      stages.push(askInTurns(asked.map(toTurn), hasLeader ? "any" : "all", patience));
+    const refused = failedRequests.refused.filter((request) => isStillFailing(request, retryRules));
+    const requests = listRequestsToRetry(finalPhase, options, { ...failedRequests, refused }, history);
+    if (requests.length === 0 || hasAlreadyFailed(finalPhase, options, history)) return phases();
+    const generators: Generator[] = [];
+    for (const [type, requestsOfType] of Map.groupBy(requests, ({ body }) => String(body.type))) {
+      const rule = retryRules[type];
+      if (rule === undefined || rule.isCheckedByEarlierStage === true) continue;
+      const generator = retryUntilServed(requestsOfType, rule, finalPhase, options, history);
+      if (generator !== null) generators.push(generator);
     }
-    return phases(...stages);
+    return phases(...generators);
   };
 }
 
-function isStillFailing({ body, isTypeAnsweredSince }: FailedRequest, renewals: Renewals): boolean {
-  return !isTypeAnsweredSince || renewals[String(body.type)]?.ignoresLaterReplies === true;
+/** Retries the failed requests of one type. Returns null if a correct node may reject every possible retry. */
+function retryUntilServed(
+  requests: readonly RequestToRetry[],
+  rule: RetryRule,
+  finalPhase: FinalPhase,
+  options: FinalOptions,
+  history: readonly Operation[],
+): Generator | null {
+  const [first] = requests;
+  const acceptable = rule.createAcceptableRequest?.(history);
+  if (first === undefined || acceptable === null) return null;
+  const firstNewValue = findValueAfterRetries(history);
+  const toTurn = ({ thread, body }: RequestToRetry): Turn => ({
+    thread,
+    createOp(attempts) {
+      const changes = acceptable ?? rule.changeFields(body, firstNewValue + attempts.length, history);
+      return { f: ASK_AGAIN, value: { ...body, ...changes }, final: true };
+    },
+    isSettledBy: (attempt) => isServed(attempt, finalPhase),
+  });
+  const patience = computePatience(options.recoverySeconds);
+  if (finalPhase.allowsSingleLeader === true) {
+    // Any node may be the leader, so try all nodes until one succeeds.
+    const turns = mapNodes(options, (thread) => toTurn({ ...first, thread }));
+    return askInTurns(turns, "any", patience);
+  }
+  // Send `acceptable` to one node only. Once that node has accepted it, the others may reject it.
+  const retried = acceptable === undefined ? requests : [first];
+  return askInTurns(retried.map(toTurn), "all", patience);
 }
 
-interface UnservedRequest {
+function isStillFailing({ body, isTypeAnsweredSince }: FailedRequest, retryRules: RetryRules): boolean {
+  return !isTypeAnsweredSince || retryRules[String(body.type)]?.ignoresLaterReplies === true;
+}
+
+interface RequestToRetry {
   /** The first client of the request's node. */
   readonly thread: number;
   readonly body: ExactRecord;
 }
 
 /**
- * Returns each node's last request of a type, if it got an unexpected error, or if it failed in any way and the
- * type has never succeeded. Omits a request if a retry has since succeeded.
+ * Returns at most one request per node and type. A request needs a retry if it got an unexpected error, or if no
+ * request of its type has ever succeeded. Omits the requests that the previous stage has already settled.
  */
-function listUnserved(
+function listRequestsToRetry(
   finalPhase: FinalPhase,
   { nodes, concurrency }: FinalOptions,
   { hung, refused }: FailedRequests,
   history: readonly Operation[],
-): readonly UnservedRequest[] {
-  const unexpected = refused.filter(
-    ({ body, reply }) =>
-      finalPhase.expectedErrors?.[String(body.type)]?.includes(RpcError.fromBody(reply).codeName) !== true,
-  );
-  const neverSuccessful = [...hung, ...refused].filter(({ body }) => {
-    const outcomes = history.filter(({ f }) => f === body.type);
-    return outcomes.length > 0 && outcomes.every(({ type }) => type !== "ok");
+): readonly RequestToRetry[] {
+  const withUnexpectedError = refused.filter(({ body, reply }) => {
+    const expectedErrors = finalPhase.expectedErrors?.[String(body.type)] ?? [];
+    return !expectedErrors.includes(RpcError.fromBody(reply).codeName);
   });
-  const retries = listFinalCalls(history.filter(isAskedAgain));
-  const requests = new Map<string, UnservedRequest>();
-  for (const request of [...neverSuccessful, ...unexpected]) {
+  const neverSuccessful = [...hung, ...refused].filter(({ body }) => {
+    const operations = history.filter(({ f }) => f === body.type);
+    return operations.length > 0 && operations.every(({ type }) => type !== "ok");
+  });
+  const earlierRetries = listFinalCalls(history.filter(isAskedAgain));
+  const requests = new Map<string, RequestToRetry>();
+  for (const request of [...neverSuccessful, ...withUnexpectedError]) {
     const { node, body } = request;
     const thread = nodes.indexOf(node);
-    const isSettled = retries.some(
-      (call) =>
-        readAskedType(call.invocation) === body.type &&
-        (neverSuccessful.includes(request) ? call.completion.type === "ok" : isServed(call, finalPhase)) &&
-        (finalPhase.allowsSingleLeader === true || findClient(call.invocation, concurrency) === thread),
-    );
+    // An expected error is not enough for a type that has never succeeded.
+    const needsSuccess = neverSuccessful.includes(request);
+    const isSettled = earlierRetries.some((retry) => {
+      if (readAskedType(retry.invocation) !== body.type) return false;
+      const isOnSameNode = findClient(retry.invocation, concurrency) === thread;
+      if (!isOnSameNode && finalPhase.allowsSingleLeader !== true) return false;
+      return needsSuccess ? retry.completion.type === "ok" : isServed(retry, finalPhase);
+    });
     if (!isSettled) requests.set(`${node} ${String(body.type)}`, { thread, body });
   }
   return [...requests.values()];
@@ -206,9 +228,9 @@ function hasAlreadyFailed(
 }
 
 /** Like `findUnusedValue`, but also avoids the values that earlier retries used. */
-function findValueAfterCopies(history: readonly Operation[]): number {
-  const copies = history.filter(isAskedAgain).map(({ value }) => wireJson(value));
-  const fields = copies.filter(isExactRecord).flatMap((body) => Object.values(body));
+function findValueAfterRetries(history: readonly Operation[]): number {
+  const retries = history.filter(isAskedAgain).map(({ value }) => wireJson(value));
+  const fields = retries.filter(isExactRecord).flatMap((body) => Object.values(body));
   return Math.max(findUnusedValue(history), findUnusedKey(fields));
 }
 

@@ -26,7 +26,7 @@ function readUntilAgreement(options: FinalOptions): FinalStage {
         listFinalCalls(history),
         ({ invocation }) => findClient(invocation, concurrency) % nodes.length,
       ) === null;
-    // More reads cannot save a run with a wrong total.
+    // Skip this stage if a total is wrong, because the run fails even if the nodes later agree.
     if (doNodesAgree() || checkCounter(runOfHistory([...history])).valid === false) return phases();
     const turns = mapNodes(options, (thread) => ({
       thread,

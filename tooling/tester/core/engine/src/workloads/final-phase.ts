@@ -1,9 +1,10 @@
 /**
- * Implements the final phase. After the recovery, clients read all data back from every node, and retry each
- * request (a "question") until it is answered. Even a correct node may need retries, for example if the first
- * request triggers an election.
+ * The building blocks of the final phase. After the recovery, clients read all data back from every node. They
+ * retry each request until it gets an acceptable reply, or until a deadline (the *patience*) has passed. Even a
+ * correct node may need retries, for example if the first request triggers an election.
  *
- * Each workload lists its own stages. `checkFinalPhase` in `checkers` judges them by the same rules.
+ * The phase consists of stages that run one after another, and each workload lists its own. The simulator calls a
+ * request with its retries a `Question`. `checkFinalPhase` in `checkers` judges the replies by the same rules.
  */
 import {
   type Cluster,
@@ -41,7 +42,7 @@ export interface FinalPhase extends FinalPhaseRules {
   listStages(options: FinalOptions): readonly FinalStage[];
   /** Ends the recovery period early. Without a probe, the run waits the full period. */
   readonly probeRecovery?: RecoveryProbe;
-  /** Whether the latency stays as it is, because it affects figures that a challenge limits. */
+  /** Whether to keep the run's latency in this phase. Set it if the phase affects metrics that a challenge limits. */
   readonly keepsLatency?: boolean;
 }
 
@@ -51,42 +52,43 @@ export function computePatience(recoverySeconds: number): Nanoseconds {
 }
 
 /** An operation, or a function that makes a new one for each attempt. */
-export type Ask = OpSpec | Question["createOp"];
+export type FinalRequest = OpSpec | Question["createOp"];
 
 /**
  * Creates a stage in which clients send their final requests. Skips clients that gave up in an earlier stage,
  * because they would only time out again.
  *
- * @param listAsks - returns the questions of each client. Client i belongs to node i mod n.
+ * @param listRequests - returns the requests of each client. Client i belongs to node i mod n.
  */
 export function createStage(
   rules: FinalPhaseRules,
   options: FinalOptions,
-  listAsks: (history: readonly Operation[]) => readonly (readonly Ask[])[],
+  listRequests: (history: readonly Operation[]) => readonly (readonly FinalRequest[])[],
 ): FinalStage {
   return (history) => {
     const { isSettledBy, hasGivenUp } = reviewStages(rules, options, history);
-    const toQuestion = (ask: Ask): Question => ({
+    const toQuestion = (request: FinalRequest): Question => ({
       createOp: (attempts, random) => ({
-        ...(typeof ask === "function" ? ask(attempts, random) : ask),
+        ...(typeof request === "function" ? request(attempts, random) : request),
         final: true,
       }),
       isSettledBy,
     });
-    const questions = listAsks(history).map((asks, client) =>
-      hasGivenUp(client) ? [] : asks.map(toQuestion),
+    const questions = listRequests(history).map((requests, client) =>
+      hasGivenUp(client) ? [] : requests.map(toQuestion),
     );
     return askQuestions(questions, computePatience(options.recoverySeconds));
   };
 }
 
 interface Review {
+  /** Whether an attempt got an acceptable reply, so that the client can stop retrying. */
   isSettledBy(attempt: Attempt): boolean;
   /** Whether a client's last request never got an acceptable answer. */
   hasGivenUp(client: number): boolean;
 }
 
-/** Reviews the stages that have ended. */
+/** Builds the predicates that the next stage needs, from the history of the earlier stages. */
 export function reviewStages(
   rules: FinalPhaseRules,
   options: FinalOptions,
@@ -95,10 +97,10 @@ export function reviewStages(
   const { concurrency } = options;
   const earlier = listFinalCalls(history);
   const findOmission = rules.inspectAnswers?.(history, toCluster(options));
-  const isSettledBy = (attempt: Attempt): boolean =>
-    isAnswered(attempt.completion, rules)
-      ? findOmission?.(attempt) === undefined
-      : isExemptRefusal(attempt, listFinalCalls(history), { ...rules, concurrency });
+  function isSettledBy(attempt: Attempt): boolean {
+    if (isAnswered(attempt.completion, rules)) return findOmission?.(attempt) === undefined;
+    return isExemptRefusal(attempt, listFinalCalls(history), { ...rules, concurrency });
+  }
   return {
     isSettledBy,
     hasGivenUp(client) {

@@ -9,9 +9,12 @@
  */
 import { inspectFinalReads } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, keyword, lazily, type Operation, pairCalls } from "@gossip-glomers/trace";
-import { type Ask, type FinalOptions, mapNodes, toCluster } from "./final-phase.ts";
+import { type FinalOptions, type FinalRequest, mapNodes, toCluster } from "./final-phase.ts";
 
-/** Gives replication about two seconds, and leaves most of the deadline for the clients to take turns. */
+/**
+ * A client adds a write after this many stale reads. That gives replication about two seconds, and leaves most of
+ * the deadline for the clients to write one at a time.
+ */
 const STALE_READS_BEFORE_WRITE = 10;
 
 export interface ReadPlan {
@@ -24,7 +27,7 @@ export interface ReadPlan {
 }
 
 /**
- * Returns the questions of each node's first client.
+ * Returns the read requests of each node's first client.
  *
  * @param history - keeps growing while the stage runs
  */
@@ -32,27 +35,36 @@ export function listReads(
   { keysByTransaction, write, spareKey }: ReadPlan,
   options: FinalOptions,
   history: readonly Operation[],
-): readonly (readonly Ask[])[] {
+): readonly (readonly FinalRequest[])[] {
   const stageStart = history.length;
   const getFindOmission = lazily(() => inspectFinalReads(history, toCluster(options)));
-  const hasWrite = ({ value }: Operation) => itemsOf(value)?.some((step) => itemsOf(step)?.[1] === spareKey);
-  const mayWrite = (): boolean =>
-    pairCalls(history.slice(stageStart)).every(({ invocation, completion }) => {
+
+  function hasWrite({ value }: Operation): boolean {
+    return (itemsOf(value) ?? []).some((step) => itemsOf(step)?.[1] === spareKey);
+  }
+
+  /** Whether no transaction with an added write is in flight, and none has returned stale data. */
+  function mayWrite(): boolean {
+    return pairCalls(history.slice(stageStart)).every(({ invocation, completion }) => {
       if (!hasWrite(invocation)) return true;
       if (completion === null) return false;
       return completion.type !== "ok" || getFindOmission()({ invocation, completion }) === undefined;
     });
-  const asks = keysByTransaction.map(
-    (keys): Ask =>
-      (attempts) => {
-        const steps: Datum[] = keys.map((key) => [keyword("r"), key, null]);
-        const staleCount = attempts.filter(({ completion }) => completion.type === "ok").length;
-        if (staleCount >= STALE_READS_BEFORE_WRITE && options.maxTxnLength > 1 && mayWrite()) {
-          // The history's length is a unique value, and checkers identify a write by its value.
-          steps.push([keyword(write), spareKey, history.length]);
-        }
-        return { f: "txn", value: steps };
-      },
-  );
-  return mapNodes(options, () => asks);
+  }
+
+  function createRead(keys: readonly Datum[]): FinalRequest {
+    return (attempts) => {
+      const steps: Datum[] = keys.map((key) => [keyword("r"), key, null]);
+      // A successful attempt is retried only if it returned stale data.
+      const staleCount = attempts.filter(({ completion }) => completion.type === "ok").length;
+      if (staleCount >= STALE_READS_BEFORE_WRITE && options.maxTxnLength > 1 && mayWrite()) {
+        // The history's length is a unique value, and checkers identify a write by its value.
+        steps.push([keyword(write), spareKey, history.length]);
+      }
+      return { f: "txn", value: steps };
+    };
+  }
+
+  const reads = keysByTransaction.map(createRead);
+  return mapNodes(options, () => reads);
 }

@@ -1,11 +1,12 @@
 /**
- * The final phase of the transactional workloads. First, each node reads every key. Then two rounds run on
- * the idle cluster. In a round, each node writes, and then reads all the keys written in that round. In the
- * first round, each node writes one new key, which keeps the reports of most failures short. In the second,
- * it overwrites the next node's key, and writes two more new keys.
+ * The final phase of the transactional workloads. It checks that every write reaches every node of an idle cluster:
  *
- * A store may treat old keys differently from new ones, for example because of their timestamps. So for
- * registers, each node finally overwrites a few keys from the main phase, and all nodes read those.
+ * 1. Each node reads every key of the main phase.
+ * 2. In round 0, each node writes one new key, and then reads the new keys of all nodes. Most failures occur in
+ *    this simple round, which keeps their reports short.
+ * 3. In round 1, each node overwrites the next node's key, and writes two more new keys. It then reads all of them.
+ * 4. For registers only, each node overwrites a few keys from the main phase, and all nodes read those. A store may
+ *    treat old keys differently from new ones, for example because of their timestamps.
  *
  * No key is written twice in a round, because a weak model lets replicas apply such writes in either order.
  */
@@ -18,10 +19,10 @@ import {
 import { type FinalStage, milliseconds, sleep } from "@gossip-glomers/simulator/workloads";
 import { type Datum, itemsOf, keyword, type Operation } from "@gossip-glomers/trace";
 import {
-  type Ask,
   createStage,
   type FinalOptions,
   type FinalPhase,
+  type FinalRequest,
   findUnusedKey,
   mapNodes,
   splitIntoChunks,
@@ -34,13 +35,18 @@ const RULES: FinalPhaseRules = {
   findDivergences: findDivergedKeys,
 };
 
-const ROUND_COUNT = 2;
+/** Each node is assigned this many new keys. They are numbered from 0, and we call these numbers *slots*. */
+const SLOTS_PER_NODE = 3;
 
-/**
- * For each round, which of a node's keys each of its transactions writes. A node that replicates only one
- * write of a transaction, or only one transaction of a batch, loses a key in the second round.
- */
-const TRANSACTIONS_BY_ROUND = [[[0]], [[0, 1], [2]]];
+/** A round lists the transactions that each node sends. Each transaction lists the slots that it writes. */
+type Round = readonly (readonly number[])[];
+
+const SINGLE_WRITE_ROUND: Round = [[0]];
+
+/** A node loses a key in this round if it replicates only one write per transaction, or one transaction per batch. */
+const MULTIPLE_WRITES_ROUND: Round = [[0, 1], [2]];
+
+const ROUNDS = [SINGLE_WRITE_ROUND, MULTIPLE_WRITES_ROUND];
 
 /**
  * A node may identify its transactions by the wall clock, which stands still in virtual time unless we wait.
@@ -76,49 +82,59 @@ export function createTransactionFinalPhase(write: string): FinalPhase {
   };
 }
 
-/** @param findFirstKey - returns the lowest new key, once the first stage has begun */
+/**
+ * Returns the stages of one round: the writes, and then the reads.
+ *
+ * @param findFirstKey - returns the lowest new key. Call it only inside a stage, once the main phase has ended.
+ */
 function listRound(
   write: string,
   options: FinalOptions,
   round: number,
   findFirstKey: () => number,
 ): readonly FinalStage[] {
-  const roundTransactions = TRANSACTIONS_BY_ROUND[round] ?? [];
-  const listNewKeys = (): readonly (readonly number[])[] => {
-    const firstKey = findFirstKey();
-    const firstKeys = mapNodes(options, (client) => firstKey + client);
-    return firstKeys.map((key) =>
-      roundTransactions.flat().map((position) => key + position * firstKeys.length),
-    );
-  };
-  const createWrites = (positions: readonly number[]): FinalStage =>
-    createStage(RULES, options, () => {
-      const keysByNode = listNewKeys();
-      return mapNodes(options, (client): readonly Ask[] => {
-        const keys = keysByNode[(client + round) % keysByNode.length] ?? [];
-        return [
-          (attempts) => {
-            // Write a unique value on each attempt, because checkers identify a write by its value.
-            const value = 1 + round + ROUND_COUNT * attempts.length;
-            return { f: "txn", value: positions.map((at) => [keyword(write), keys[at] ?? null, value]) };
-          },
-        ];
+  const nodeCount = options.nodes.length;
+  const transactions = ROUNDS[round] ?? [];
+  const getKey = (firstKey: number, node: number, slot: number): number => firstKey + node + slot * nodeCount;
+
+  function createWrites(slots: readonly number[]): FinalStage {
+    return createStage(RULES, options, () => {
+      const firstKey = findFirstKey();
+      return mapNodes(options, (client) => {
+        // Shift by one node per round, so that round 1 overwrites a key that another node wrote.
+        const keys = slots.map((slot) => getKey(firstKey, (client + round) % nodeCount, slot));
+        const request: FinalRequest = (attempts) => {
+          // Write a unique value on each attempt, because checkers identify a write by its value.
+          const value = 1 + round + ROUNDS.length * attempts.length;
+          return { f: "txn", value: keys.map((key) => [keyword(write), key, value]) };
+        };
+        return [request];
       });
     });
+  }
+
   const reads = createStage(RULES, options, (history) => {
-    const keysByTransaction = splitIntoChunks(listNewKeys().flat(), 1);
-    const spareKey = findSpareKey(findFirstKey(), options);
-    return listReads({ keysByTransaction, write, spareKey }, options, history);
+    const firstKey = findFirstKey();
+    const keysByNode = mapNodes(options, (node) =>
+      transactions.flat().map((slot) => getKey(firstKey, node, slot)),
+    );
+    const keysByTransaction = splitIntoChunks(keysByNode.flat(), 1);
+    return listReads(
+      { keysByTransaction, write, spareKey: findSpareKey(firstKey, options) },
+      options,
+      history,
+    );
   });
-  const pause: FinalStage = () => sleep(PAUSE_BETWEEN_TRANSACTIONS_NS);
-  const transactions = roundTransactions.flatMap((positions) =>
-    splitIntoChunks(positions, options.maxTxnLength),
-  );
-  // Pause only between the transactions.
-  return [...transactions.flatMap((positions) => [pause, createWrites(positions)]).slice(1), reads];
+
+  const stages: FinalStage[] = [];
+  for (const slots of transactions.flatMap((whole) => splitIntoChunks(whole, options.maxTxnLength))) {
+    if (stages.length > 0) stages.push(() => sleep(PAUSE_BETWEEN_TRANSACTIONS_NS));
+    stages.push(createWrites(slots));
+  }
+  return [...stages, reads];
 }
 
-/** @param findFirstKey - as in `listRound` */
+/** Returns two stages. The first overwrites some keys of the main phase, and the second reads them. */
 function listOverwrites(options: FinalOptions, findFirstKey: () => number): readonly FinalStage[] {
   const nodeCount = options.nodes.length;
   let keys: readonly Datum[] = [];
@@ -129,9 +145,9 @@ function listOverwrites(options: FinalOptions, findFirstKey: () => number): read
     const writtenKeys = [...new Set(mainWrites.map(({ key }) => key))];
     keys = pickEvenly(writtenKeys, nodeCount * options.maxTxnLength);
     const unusedValue = findUnusedKey(mainWrites.map(({ value }) => value));
-    return mapNodes(options, (client): readonly Ask[] => {
+    return mapNodes(options, (client): readonly FinalRequest[] => {
       const ownKeys = keys.filter((_, position) => position % nodeCount === client);
-      const overwrite: Ask = (attempts) => ({
+      const overwrite: FinalRequest = (attempts) => ({
         f: "txn",
         value: ownKeys.map((key) => [keyword("w"), key, unusedValue + attempts.length]),
       });
@@ -153,11 +169,10 @@ function pickEvenly<T>(items: readonly T[], count: number): readonly T[] {
 
 /** Returns the first key after those that the rounds write. */
 function findSpareKey(firstKey: number, { nodes }: FinalOptions): number {
-  const keysPerNode = Math.max(...TRANSACTIONS_BY_ROUND.flat(2)) + 1;
-  return firstKey + keysPerNode * nodes.length;
+  return firstKey + SLOTS_PER_NODE * nodes.length;
 }
 
-/** Returns the keys in the order of their first use. */
+/** Returns the keys of the main phase, in the order of their first use. */
 export function listMainKeys(history: readonly Operation[]): readonly Datum[] {
   const keys = new Set<Datum>();
   for (const { type, value, final } of history) {

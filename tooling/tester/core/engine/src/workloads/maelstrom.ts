@@ -12,14 +12,15 @@ import {
 } from "@gossip-glomers/checkers";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { validateByExample } from "../script/validate-operation.ts";
-import { addLastStages, type Renewals, withAskingAgain } from "./ask-again.ts";
+import { addRetryStages, type RetryRules, withAskingAgain } from "./ask-again.ts";
 import { echoWorkload, uniqueIdsWorkload } from "./echo-and-ids.ts";
 import { counterFinalPhase } from "./final-counters.ts";
 import { askEveryClient } from "./final-phase.ts";
 import { createTransactionFinalPhase } from "./final-transactions.ts";
-import { KAFKA_RENEWALS, kafkaFinalPhase } from "./kafka/final-phase.ts";
+import { KAFKA_RETRY_RULES, kafkaFinalPhase } from "./kafka/final-phase.ts";
 import { createKafkaWorkload } from "./kafka/kafka.ts";
-import { createLinKvWorkload, createMatchingCas, isLinKvRefusal, linKvFinalPhase } from "./lin-kv.ts";
+import { createMatchingCas, linKvFinalPhase } from "./lin-kv/final-phase.ts";
+import { createLinKvWorkload, isLinKvRefusal } from "./lin-kv/lin-kv.ts";
 import { probeEcho, probeLinKv, probeTransactions, probeUniqueIds } from "./recovery-probes.ts";
 import {
   createBroadcastWorkload,
@@ -44,7 +45,7 @@ interface MaelstromWorkload
    * The request types that we may send again at the end of a run. `finalPhase` alone does not fully test
    * these types on every node.
    */
-  readonly renewals?: Renewals;
+  readonly retryRules?: RetryRules;
 }
 
 function toWorkload(name: WorkloadName, parts: MaelstromWorkload): Workload {
@@ -56,7 +57,7 @@ function toWorkload(name: WorkloadName, parts: MaelstromWorkload): Workload {
     createClients: (options) => withAskingAgain(createClients(options)),
     createChecker,
     checksLinearizability: name === "lin-kv",
-    finalPhase: parts.renewals === undefined ? finalPhase : addLastStages(finalPhase, parts.renewals),
+    finalPhase: parts.retryRules === undefined ? finalPhase : addRetryStages(finalPhase, parts.retryRules),
     ...(parts.isRefusal && { isRefusal: parts.isRefusal }),
     validateOperation: (f, value) => validateByExample(name, examples, f, value),
     listConflictingOperations: () => conflictingOperations,
@@ -75,14 +76,14 @@ function listConflictingTransactions(write: string): readonly string[] {
 const finalReads = { ...askEveryClient({ f: "read", value: null }), asksMaelstromsReads: true };
 
 /** Retries with a delta of 1, because a node may special-case an add of 0, which needs no write. */
-const COUNTER_RENEWALS: Renewals = { add: { renew: () => ({ delta: 1 }) } };
+const COUNTER_RETRY_RULES: RetryRules = { add: { changeFields: () => ({ delta: 1 }) } };
 
 export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } = {
   broadcast: toWorkload("broadcast", {
     createClients: createBroadcastWorkload,
     createChecker: () => checkSetFull,
     finalPhase: { ...finalReads, keepsLatency: true },
-    renewals: { broadcast: { renew: (_, newValue) => ({ message: newValue }) } },
+    retryRules: { broadcast: { changeFields: (_, newValue) => ({ message: newValue }) } },
     examples: { broadcast: "7", read: "nil" },
     conflictingOperations: ["broadcast 1", "broadcast 2", "broadcast 3"],
   }),
@@ -100,7 +101,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => gCounterWorkload,
     createChecker: () => checkCounter,
     finalPhase: counterFinalPhase,
-    renewals: COUNTER_RENEWALS,
+    retryRules: COUNTER_RETRY_RULES,
     examples: { add: "3", read: "nil" },
     conflictingOperations: ["add 1", "add 2", "add 3"],
   }),
@@ -108,7 +109,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => gSetWorkload,
     createChecker: () => checkSetFull,
     finalPhase: finalReads,
-    renewals: { add: { renew: (_, newValue) => ({ element: newValue }) } },
+    retryRules: { add: { changeFields: (_, newValue) => ({ element: newValue }) } },
     examples: { add: "7", read: "nil" },
     conflictingOperations: ["add 1", "add 2", "add 3"],
   }),
@@ -116,7 +117,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: createKafkaWorkload,
     createChecker: () => checkKafka,
     finalPhase: kafkaFinalPhase,
-    renewals: KAFKA_RENEWALS,
+    retryRules: KAFKA_RETRY_RULES,
     examples: { send: '[[:send "1" 5]]', poll: "[[:poll]]", assign: '["1" "2"]', crash: "nil" },
     functions: [
       "send",
@@ -141,7 +142,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: createLinKvWorkload,
     createChecker: () => checkLinearizableByKey,
     finalPhase: { ...linKvFinalPhase, probeRecovery: probeLinKv },
-    renewals: { cas: { renew: () => ({}), renewRefused: createMatchingCas } },
+    retryRules: { cas: { changeFields: () => ({}), createAcceptableRequest: createMatchingCas } },
     isRefusal: isLinKvRefusal,
     examples: { read: "[1 nil]", write: "[1 3]", cas: "[1 [3 4]]" },
     conflictingOperations: ["write [1 1]", "write [1 2]", "read [1 nil]", "read [1 nil]"],
@@ -150,7 +151,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => pnCounterWorkload,
     createChecker: () => checkCounter,
     finalPhase: counterFinalPhase,
-    renewals: COUNTER_RENEWALS,
+    retryRules: COUNTER_RETRY_RULES,
     examples: { add: "-3", read: "nil" },
     conflictingOperations: ["add 1", "add -2", "add 3"],
   }),

@@ -8,7 +8,13 @@
 import { type FinalPhaseRules, printCanonically, readErrorName } from "@gossip-glomers/checkers";
 import type { OpSpec } from "@gossip-glomers/simulator/workloads";
 import { type Operation, STATE_ERROR_NAMES } from "@gossip-glomers/trace";
-import { type Ask, createStage, type FinalOptions, type FinalPhase, mapNodes } from "../final-phase.ts";
+import {
+  createStage,
+  type FinalOptions,
+  type FinalPhase,
+  type FinalRequest,
+  mapNodes,
+} from "../final-phase.ts";
 import { findDeclaredError, readCall, readCalls } from "./calls.ts";
 import type { Messages } from "./definition.ts";
 import { encodeValue } from "./operation-value.ts";
@@ -36,18 +42,19 @@ export function createFinalPhase(definition: ClientDefinition): FinalPhase {
   };
   return {
     ...rules,
-    // No request is known to be harmless, so the probe sends none. It ends a recovery that follows no fault.
+    // The probe sends no request, because we do not know which are harmless. It ends the recovery early only if
+    // the run had no faults.
     ...(final === null && {
       probeRecovery: async (_, history) => history.every(({ process }) => process !== "nemesis"),
     }),
     listStages(options) {
       if (final !== null) {
-        const listAsks = (history: readonly Operation[]) =>
+        const listRequests = (history: readonly Operation[]) =>
           generateFinalOperations(definition, final, history, options.concurrency);
-        return [createStage(rules, options, listAsks)];
+        return [createStage(rules, options, listRequests)];
       }
       return [
-        createStage(rules, options, (history) => listGeneratedAsks(definition, options, history)),
+        createStage(rules, options, (history) => listGeneratedRequests(definition, options, history)),
         createStage(rules, options, (history) => {
           const reads = listReads(messages, history);
           return mapNodes(options, () => reads);
@@ -58,29 +65,31 @@ export function createFinalPhase(definition: ClientDefinition): FinalPhase {
 }
 
 /** One client per node sends another request from `generate`. Each retry generates a new request. */
-function listGeneratedAsks(
+function listGeneratedRequests(
   definition: ClientDefinition,
   options: FinalOptions,
   history: readonly Operation[],
-): readonly (readonly Ask[])[] {
+): readonly (readonly FinalRequest[])[] {
   const { messages } = definition;
   const { concurrency, nodes } = options;
   const mainCalls = readCalls(messages, history);
-  return mapNodes(options, (client): readonly Ask[] => {
+  return mapNodes(options, (client): readonly FinalRequest[] => {
     const ownCalls = mainCalls.filter(({ process }) => process % concurrency === client);
-    const ask: Ask = (attempts, random) => {
+    const createRequest: FinalRequest = (attempts, random) => {
       const retried = attempts.map(({ invocation, completion }) =>
         readCall(messages, invocation, completion),
       );
       let calls: CallList | null = null;
       for (const last of [...ownCalls, ...retried]) calls = { last, earlier: calls };
+      // Give each client and each attempt a different index, because `generate` may use it as a unique value.
       const index = mainCalls.length + attempts.length * nodes.length + client;
       return generateOperation(definition, { random, client, index, calls });
     };
-    return [ask];
+    return [createRequest];
   });
 }
 
+/** Lists the distinct read-only requests that have succeeded. */
 function listReads(messages: Messages, history: readonly Operation[]): readonly OpSpec[] {
   const reads = new Map<string, OpSpec>();
   for (const { type, request, outcome } of readCalls(messages, history)) {

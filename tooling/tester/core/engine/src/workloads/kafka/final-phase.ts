@@ -31,7 +31,7 @@ import {
   type Operation,
   runOfHistory,
 } from "@gossip-glomers/trace";
-import type { Renewals } from "../ask-again.ts";
+import type { RetryRules } from "../ask-again.ts";
 import {
   createStage,
   type FinalOptions,
@@ -70,36 +70,36 @@ export const kafkaFinalPhase: FinalPhase = {
       mapNodes(options, (node) => {
         const own = listCommittedKeys(history, options, (committer) => committer === node);
         const others = listCommittedKeys(history, options, (committer) => committer !== node);
-        return [...listCommitListings(own), poll, ...askForForeignCommits(own, others)];
+        return [...createListRequests(own), poll, ...requestOtherNodesCommits(own, others)];
       }),
     ),
     (history) => generateFinalPhase(history, computePollingLimit(history)),
     createStage(RULES, options, (history) =>
       mapNodes(options, (node) =>
-        listCommitListings(listCommittedKeys(history, options, (committer) => committer === node)),
+        createListRequests(listCommittedKeys(history, options, (committer) => committer === node)),
       ),
     ),
   ],
 };
 
-export const KAFKA_RENEWALS: Renewals = {
-  send: { renew: (_, newValue) => ({ msg: newValue }) },
+export const KAFKA_RETRY_RULES: RetryRules = {
+  send: { changeFields: (_, newValue) => ({ msg: newValue }) },
   poll: {
-    renew: ({ offsets }, _, history) => ({ offsets: rewindToNewestMessages(offsets, history) }),
+    changeFields: ({ offsets }, _, history) => ({ offsets: rewindToNewestMessages(offsets, history) }),
     // Later poll replies do not prove that the node has recovered. A client is replaced after an unknown
     // outcome, and the new client sends empty polls. A node can answer those without reading its logs.
     ignoresLaterReplies: true,
   },
   commit_offsets: {
-    renew({ offsets }) {
+    changeFields({ offsets }) {
       const entries = isExactRecord(offsets) ? Object.entries(offsets) : [];
       return { offsets: Object.fromEntries(entries.slice(0, KEYS_PER_REQUEST)) };
     },
-    renewRefused: createAdvancingCommit,
+    createAcceptableRequest: createAdvancingCommit,
   },
   list_committed_offsets: {
-    renew: ({ keys }) => ({ keys: isExactList(keys) ? keys.slice(0, KEYS_PER_REQUEST) : [] }),
-    hasSucceededEarlier: true,
+    changeFields: ({ keys }) => ({ keys: isExactList(keys) ? keys.slice(0, KEYS_PER_REQUEST) : [] }),
+    isCheckedByEarlierStage: true,
   },
 };
 
@@ -111,22 +111,23 @@ interface FinalCommits {
 }
 
 /**
- * Finds the offsets that the final polls committed last. Even a store in which the last commit wins must list at
- * least these, in whichever order it applies the commits of different clients. Returns null before those polls.
+ * Finds a lower bound for each key's committed offset after the final polls. Each client commits the highest offset
+ * that it has polled, and a store may apply the clients' commits in any order. The bound is therefore the minimum
+ * across all clients. Returns null if the final polls have not begun.
  */
 function findFinalCommits(history: readonly Operation[], concurrency: number): FinalCommits | null {
   const start = history.findIndex(({ seekToBeginning }) => seekToBeginning === true);
   if (start < 0) return null;
   const byClient = Map.groupBy(history.slice(start), (op) => findClient(op, concurrency));
-  const reached = Array.from({ length: concurrency }, (_, client) =>
+  const polledByClient = Array.from({ length: concurrency }, (_, client) =>
     findKnownOffsets((byClient.get(client) ?? []).filter(({ f }) => f === "poll")),
   );
-  const offsets = new Map<string, Offset>(reached[0]);
-  for (const clientOffsets of reached) {
+  const offsets = new Map<string, Offset>(polledByClient[0]);
+  for (const clientOffsets of polledByClient) {
     for (const [key, offset] of offsets) {
-      const own = clientOffsets.get(key);
-      if (own === undefined) offsets.delete(key);
-      else if (own < offset) offsets.set(key, own);
+      const clientOffset = clientOffsets.get(key);
+      if (clientOffset === undefined) offsets.delete(key);
+      else if (clientOffset < offset) offsets.set(key, clientOffset);
     }
   }
   for (const key of listUncertainKeys(history)) offsets.delete(key);
@@ -145,6 +146,7 @@ function listUncertainKeys(history: readonly Operation[]): ReadonlySet<string> {
   return keys;
 }
 
+/** Finds a key whose listed offset is below the offset that the final polls committed. */
 function findOutdatedCommit(
   { invocation, completion: { value: listed } }: CompletedCall,
   getFinalCommits: () => FinalCommits | null,
@@ -153,16 +155,19 @@ function findOutdatedCommit(
   const commits = getFinalCommits();
   if (commits === null || invocation.index < commits.start) return undefined;
   for (const [key, offset] of listed) {
-    const due = commits.offsets.get(String(key));
+    const minimum = commits.offsets.get(String(key));
     const isOffset = typeof offset === "number" || typeof offset === "bigint";
     // Skip offset 0, which many nodes treat as "no commit".
-    if (isOffset && due !== undefined && due > 0 && offset < due)
+    if (isOffset && minimum !== undefined && minimum > 0 && offset < minimum)
       return { kind: "lost-commit", key, isOutdated: true };
   }
   return undefined;
 }
 
-/** Gives longer logs as much time per message as Maelstrom's get, because a poll may return just one. */
+/**
+ * Returns the time limit for the final polls. A poll may return only one message, so we extend Maelstrom's limit in
+ * proportion if a log is longer than usual.
+ */
 function computePollingLimit(history: readonly Operation[]): Nanoseconds {
   const sends = history.filter(({ type, f }) => type === "invoke" && f === "send");
   let longest = USUAL_LOG_LENGTH;
@@ -194,7 +199,7 @@ function createAdvancingCommit(history: readonly Operation[]): ExactRecord | nul
   return newest === undefined ? null : { offsets: Object.fromEntries([newest]) };
 }
 
-function listCommitListings(keys: ReadonlySet<string>): readonly OpSpec[] {
+function createListRequests(keys: ReadonlySet<string>): readonly OpSpec[] {
   return splitIntoChunks([...keys], KEYS_PER_REQUEST).map((value) => ({ f: LIST_OFFSETS, value }));
 }
 
@@ -202,7 +207,7 @@ function listCommitListings(keys: ReadonlySet<string>): readonly OpSpec[] {
  * Asks a node for other nodes' commits. Uses an `assign` operation, so no checker reads the reply. Picks the
  * oldest commits, because they have had the most time to replicate.
  */
-function askForForeignCommits(own: ReadonlySet<string>, others: ReadonlySet<string>): readonly OpSpec[] {
+function requestOtherNodesCommits(own: ReadonlySet<string>, others: ReadonlySet<string>): readonly OpSpec[] {
   const keys = [...others].filter((key) => !own.has(key));
   return keys.length === 0 ? [] : [{ f: "assign", value: keys.slice(0, KEYS_PER_REQUEST) }];
 }
@@ -210,7 +215,8 @@ function askForForeignCommits(own: ReadonlySet<string>, others: ReadonlySet<stri
 /**
  * Returns the keys whose commits the selected nodes acknowledged. Clients commit as part of each poll, so a
  * successful poll implies a successful commit. Ignores polls that began before the last crash, because the
- * crashed node may have held their commits only in memory. A restart erases nothing, so it excuses nothing.
+ * crashed node may have held their commits only in memory. Polls during the downtime still count, because
+ * the restart itself erases nothing.
  */
 function listCommittedKeys(
   history: readonly Operation[],

@@ -2,8 +2,8 @@ import { checkLinearizableByKey } from "@gossip-glomers/checkers";
 import { forwardError, type Json, kv, linKvWorkload, type Node, RpcError } from "@gossip-glomers/protocol";
 import { type Operation, runOfHistory } from "@gossip-glomers/trace";
 import { describe, expect, test } from "vitest";
+import { findInvocations, runWorkload } from "../run-workload.fixture.ts";
 import { createLinKvWorkload } from "./lin-kv.ts";
-import { findInvocations, runWorkload } from "./run-workload.fixture.ts";
 
 const workload = createLinKvWorkload({ latencyMs: 0 });
 
