@@ -20,7 +20,7 @@ export { isPossibleSum } from "./counter/sums.ts";
 export { deltaOf, deltaOfCall, isInteger, totalOf } from "./counter/values.ts";
 export { abbreviate, formatValue } from "./datum/format.ts";
 export { type Identity, identityOf, isSameDatum } from "./datum/identity.ts";
-export { type CompletedCall, checkEcho, type EchoAnalysis, echoOf } from "./echo/echo.ts";
+export { checkEcho, type EchoAnalysis, echoOf } from "./echo/echo.ts";
 export { checkExceptions, type ExceptionsAnalysis } from "./exceptions/exceptions.ts";
 export { findDisagreement } from "./final-phase/agreement.ts";
 export { ASK_AGAIN, isAskedAgain } from "./final-phase/asking-again.ts";
@@ -109,11 +109,12 @@ export {
   type JudgeOptions,
   judge,
   otherVerdict,
-  type PartVerdict,
   type RunVerdict,
   resultsDatum,
 } from "./results/judge.ts";
+export type { PartVerdict } from "./results/part-verdict.ts";
 export type { CheckOptions, RunOrigin } from "./run/check-options.ts";
+export type { CompletedCall } from "./run/completed-call.ts";
 export { readErrorName } from "./run/error-name.ts";
 export { MalformedOperationError } from "./run/malformed-operation.ts";
 export type { SearchMonitor } from "./search-budget.ts";

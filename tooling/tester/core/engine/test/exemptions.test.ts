@@ -1,6 +1,6 @@
 /**
  * An exemption is no wider than its reason. Each wrong node here imitates behaviour that docs/reference/verdicts.md
- * excuses, in a run where the reason for that excuse does not hold.
+ * exempts, in a run where the reason for that exemption does not hold.
  */
 import { message, type Node, RpcError } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";

@@ -12,15 +12,16 @@ import type { AnomalyCheck } from "./checks.ts";
 export const ANOMALY_KINDS = [
   "deadlock",
   "exit",
-  // A safety violation, or a failed check of the program's own: an invariant, an assertion or a race detector.
+  // A safety violation. Also used if one of the user's own checks fails: an invariant, an assertion or a race
+  // detector.
   "wrong-answer",
   // A poll returned a later message of a log, but no poll returned this one.
   "lost-write",
   "missing-update",
   "wrong-total",
   "no-final-answer",
-  // A race that the simulator saw. It comes after the anomalies above, because it may be unrelated to them.
-  // It may explain those below.
+  // A race that the simulator detected. It ranks below the anomalies above, because it may be unrelated to them,
+  // and above the remaining anomalies, because it may have caused them.
   "data-race",
   "bad-output",
   // Requests of one type never get a reply, although the node replies to another type.

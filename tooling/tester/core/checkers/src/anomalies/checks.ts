@@ -2,16 +2,17 @@
  * Names the checks that can fail a run. An anomaly's kind says whether a delay may excuse it, and its check says
  * which requirement the nodes broke.
  *
- * The challenges give each check a condition in their tasks, and a test there fails if a new check has none.
+ * The `challenges` package states each check as a requirement in its task descriptions. One of its tests fails if
+ * you add a check here without a matching requirement.
  */
 
-/** The checks of every workload. */
+/** The checks that apply to every workload. */
 export const COMMON_CHECKS = [
   "bad-output",
   "exit",
   "deadlock",
   "data-race",
-  // An assertion or an invariant of the program's own.
+  // One of the user's own assertions or invariants failed.
   "assertion",
   "no-final-answer",
   "unanswered-type",

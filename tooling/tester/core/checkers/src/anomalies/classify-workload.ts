@@ -1,10 +1,16 @@
-/** Tells a workload's wrong answers from its missing updates. */
+/**
+ * Converts a workload checker's analysis to anomalies (anomaly.ts). The main distinction is between a wrong answer,
+ * which always proves a bug, and a missing update, which a delay may explain.
+ */
 
 import type { Operation } from "@gossip-glomers/trace";
 import type { LogAnomalyName } from "../anomaly-names.ts";
 import type { CounterAnalysis } from "../counter/counter.ts";
 import { totalOf } from "../counter/values.ts";
 import type { KafkaAnalysis } from "../maelstrom/kafka.ts";
+import type { LinearizabilityAnalysis } from "../maelstrom/lin-kv.ts";
+import type { SpecificationAnalysis } from "../model/check-specification.ts";
+import type { QueueAnalysis } from "../queue/delivery.ts";
 import type { WorkloadAnalysis } from "../results/analysis.ts";
 import type { SetAnalysis } from "../set-full/set-full.ts";
 import type { TransactionAnalysis } from "../transactions/check.ts";
@@ -22,7 +28,10 @@ const UNSEEN_MESSAGE: LogAnomaly = { kind: "missing-update", check: "unseen-mess
 const NOTHING_POLLED: LogAnomaly = { kind: "nothing-checked", check: "unseen-message" };
 const UNDECIDED: Anomaly = { kind: "undecided", check: null };
 
-/** The table omits dependency cycles. In a cycle, some poll has returned a message before it was sent. */
+/**
+ * Anomalies that are not listed here map to `phantom-message`. For example, a dependency cycle means that a poll
+ * returned a message before it was sent.
+ */
 const CHECKS_BY_LOG_ANOMALY: { readonly [name in LogAnomalyName]?: WorkloadCheck<"log"> } = {
   duplicate: "offset-conflict",
   "inconsistent-offsets": "offset-conflict",
@@ -38,8 +47,12 @@ const CHECKS_BY_LOG_ANOMALY: { readonly [name in LogAnomalyName]?: WorkloadCheck
 /** The anomalies of transactions that every isolation level forbids, because they need no second transaction. */
 const IMPOSSIBLE_READS: readonly string[] = ["garbage-read", "future-read", "internal"];
 
-/** Had a stopped run continued, a missing update might have arrived, or a read might have succeeded. */
-const NEED_END_OF_RUN: readonly AnomalyKind[] = ["lost-write", "missing-update", "nothing-checked"];
+/** We drop these from a run that was cut short. A missing update might still have arrived, or a read succeeded. */
+const KINDS_THAT_NEED_COMPLETE_RUN: readonly AnomalyKind[] = [
+  "lost-write",
+  "missing-update",
+  "nothing-checked",
+];
 
 export function classifyWorkload(
   analysis: WorkloadAnalysis,
@@ -47,7 +60,9 @@ export function classifyWorkload(
   isCutShort: boolean,
 ): readonly Anomaly[] {
   const anomalies = valid === false ? classifyInvalid(analysis) : classifyUnknown(analysis);
-  return isCutShort ? anomalies.filter(({ kind }) => !NEED_END_OF_RUN.includes(kind)) : anomalies;
+  return isCutShort
+    ? anomalies.filter(({ kind }) => !KINDS_THAT_NEED_COMPLETE_RUN.includes(kind))
+    : anomalies;
 }
 
 function classifyUnknown(analysis: WorkloadAnalysis): readonly Anomaly[] {
@@ -81,34 +96,13 @@ function classifyInvalid(analysis: WorkloadAnalysis): readonly Anomaly[] {
     case "kafka":
       return classifyLog(analysis);
     case "linearizability":
-      return analysis.registers.flatMap(({ valid, firstUnlinearizable }) =>
-        valid === false
-          ? toWrongAnswer("model-violation", firstUnlinearizable ? [firstUnlinearizable.end] : [])
-          : [],
-      );
-    case "queue": {
-      const wrong = analysis.unexpected.map(({ delivery }) =>
-        toWrongAnswer("model-violation", [delivery.completion]),
-      );
-      return analysis.lost.length > 0
-        ? [...wrong, { kind: "missing-update", check: "model-violation" }]
-        : wrong;
-    }
+      return classifyRegisters(analysis);
+    case "queue":
+      return classifyQueue(analysis);
     case "set-full":
       return classifySet(analysis);
-    case "specification": {
-      const refuted = analysis.keys.filter(({ valid }) => valid === false);
-      const witnesses = [
-        ...analysis.violations.map(({ calls }) => calls),
-        ...refuted.map(({ deadEnd }) => (deadEnd === null ? [] : [deadEnd.blocked])),
-      ];
-      return witnesses.map((calls) =>
-        toWrongAnswer(
-          "model-violation",
-          calls.map((call) => call.completion ?? call.invocation),
-        ),
-      );
-    }
+    case "specification":
+      return classifySpecification(analysis);
     case "transactions":
       return classifyTransactions(analysis);
     case "uncheckable":
@@ -118,7 +112,7 @@ function classifyInvalid(analysis: WorkloadAnalysis): readonly Anomaly[] {
   }
 }
 
-/** For an unknown verdict. If the lack of results makes a run invalid, that anomaly is not tolerated. */
+/** Builds the anomaly for a checker that had too little data. It is tolerated, because the verdict is only unknown. */
 function toNothingChecked(check: AnomalyCheck): Anomaly {
   return { kind: "nothing-checked", check, isTolerated: true };
 }
@@ -130,6 +124,28 @@ function toWrongAnswer<Check extends AnomalyCheck>(
 ): Anomaly<Check> {
   const at = witness.reduce((latest, { time }) => Math.max(latest, time), 0);
   return witness.length === 0 ? { kind: "wrong-answer", check } : { kind: "wrong-answer", check, at };
+}
+
+function classifyRegisters({ registers }: LinearizabilityAnalysis): readonly Anomaly[] {
+  const refuted = registers.filter(({ valid }) => valid === false);
+  return refuted.map(({ firstUnlinearizable: op }) => toWrongAnswer("model-violation", op ? [op.end] : []));
+}
+
+function classifyQueue({ unexpected, lost }: QueueAnalysis): readonly Anomaly[] {
+  const anomalies = unexpected.map(({ delivery }) => toWrongAnswer("model-violation", [delivery.completion]));
+  if (lost.length > 0) anomalies.push({ kind: "missing-update", check: "model-violation" });
+  return anomalies;
+}
+
+function classifySpecification({ violations, keys }: SpecificationAnalysis): readonly Anomaly[] {
+  const witnesses = violations.map(({ calls }) => calls);
+  for (const { valid, deadEnd } of keys) {
+    if (valid === false) witnesses.push(deadEnd === null ? [] : [deadEnd.blocked]);
+  }
+  return witnesses.map((calls) => {
+    const operations = calls.map((call) => call.completion ?? call.invocation);
+    return toWrongAnswer("model-violation", operations);
+  });
 }
 
 function classifyCounter({
@@ -199,11 +215,14 @@ function classifyTransactions({
   const anomalies: TransactionAnomaly[] =
     altered === undefined ? [] : [{ kind: "bad-output", check: "altered-step", at: altered.completion.time }];
   for (const [name, cases] of reported) {
-    if (name === "empty-transaction-graph")
+    if (name === "empty-transaction-graph") {
       anomalies.push({ kind: "nothing-checked", check: "unread-write" });
-    else
-      for (const { witness } of cases)
-        anomalies.push(toWrongAnswer(nameTransactionCheck(name), witness ? [witness.reader.completion] : []));
+      continue;
+    }
+    for (const { witness } of cases) {
+      const operations = witness === null ? [] : [witness.reader.completion];
+      anomalies.push(toWrongAnswer(nameTransactionCheck(name), operations));
+    }
   }
   return anomalies;
 }

@@ -9,12 +9,13 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 import { findMalformedRequests } from "@gossip-glomers/trace/service-requests";
-import type { Omission } from "../final-phase/final-phase.ts";
+import type { FinalPhaseAnalysis, Omission } from "../final-phase/final-phase.ts";
 import { findUnrequestedReplyType } from "../node-faults/late-reply.ts";
 import { findMissingReplies, mayLackReply } from "../node-faults/missing-replies.ts";
 import { isTimeout } from "../node-faults/timeout.ts";
 import { findWorkingType, hasAnsweredOnlyInit, isUnansweredType } from "../node-faults/unanswered-types.ts";
-import type { PartVerdict, RunVerdict } from "../results/judge.ts";
+import type { RunVerdict } from "../results/judge.ts";
+import type { PartVerdict } from "../results/part-verdict.ts";
 import { hasFlood } from "../storm/storm.ts";
 import { ANOMALY_KINDS, type Anomaly, type AnomalyKind } from "./anomaly.ts";
 import type { AnomalyCheck, CommonCheck } from "./checks.ts";
@@ -38,7 +39,7 @@ const CHECKS_BY_OMISSION: { readonly [kind in Omission["kind"]]: AnomalyCheck } 
   "lost-write": "unread-write",
 };
 
-/** These are certainly mistakes. So even a tolerated one counts once the run has failed for another reason. */
+/** These kinds always indicate a bug. If the run has failed for another reason, we no longer tolerate them. */
 const CERTAIN_MISTAKES: readonly AnomalyKind[] = ["deadlock", "exit", "bad-output", "unanswered-type"];
 
 /**
@@ -56,11 +57,10 @@ export function listAnomalies(run: Run, verdict: RunVerdict, isCutShort = false)
     ),
   ];
   const hasFailed = anomalies.some(({ isTolerated }) => !isTolerated);
-  return anomalies
-    .map((each) =>
-      hasFailed && CERTAIN_MISTAKES.includes(each.kind) ? { ...each, isTolerated: false } : each,
-    )
-    .sort((a, b) => rank(a) - rank(b));
+  const stopTolerating = (anomaly: Anomaly): Anomaly =>
+    CERTAIN_MISTAKES.includes(anomaly.kind) ? { ...anomaly, isTolerated: false } : anomaly;
+  const adjusted = hasFailed ? anomalies.map(stopTolerating) : anomalies;
+  return adjusted.sort((a, b) => rank(a) - rank(b));
 }
 
 function toAnomaly(check: CommonCheck | "low-availability"): Anomaly {
@@ -90,17 +90,8 @@ function classifyPart(run: Run, { valid, analysis }: PartVerdict, isCutShort: bo
         if (mistake === "logged-data-race") return { kind: "wrong-answer", check: "data-race", at };
         return { ...toAnomaly(mistake === "failed-assertion" ? "assertion" : "bad-output"), at };
       });
-    case "final-phase": {
-      const open = analysis.open.map(
-        ({ node, last, omission }): Anomaly =>
-          omission === undefined
-            ? { ...toAnomaly("no-final-answer"), node, at: last.completion.time }
-            : { kind: "missing-update", check: CHECKS_BY_OMISSION[omission.kind] },
-      );
-      return analysis.disagreement === null
-        ? open
-        : [...open, { kind: "missing-update", check: "wrong-total" }];
-    }
+    case "final-phase":
+      return classifyFinalPhase(analysis);
     case "malformed-operation":
       return [{ kind: "wrong-answer", check: "bad-output", at: analysis.error.operation.time }];
     case "model-error":
@@ -108,6 +99,15 @@ function classifyPart(run: Run, { valid, analysis }: PartVerdict, isCutShort: bo
     default:
       return classifyWorkload(analysis, valid, isCutShort);
   }
+}
+
+function classifyFinalPhase({ open, disagreement }: FinalPhaseAnalysis): readonly Anomaly[] {
+  const anomalies = open.map(({ node, last, omission }): Anomaly => {
+    if (omission !== undefined) return { kind: "missing-update", check: CHECKS_BY_OMISSION[omission.kind] };
+    return { ...toAnomaly("no-final-answer"), node, at: last.completion.time };
+  });
+  if (disagreement !== null) anomalies.push({ kind: "missing-update", check: "wrong-total" });
+  return anomalies;
 }
 
 function classifyFault(run: Run, event: NodeFaultEvent, isTolerated: boolean): readonly Anomaly[] {
@@ -124,6 +124,7 @@ function classifyMissingReplies(run: Run, verdict: RunVerdict): readonly Anomaly
   const { silences, skipped } = findMissingReplies(run, lateness, listWaitingRequests(run, verdict));
   const failingRequests = listFailingRequests(run, verdict);
 
+  /** Returns one anomaly for a group of unanswered requests, and a second if their handler seems to be missing. */
   function classify(check: CommonCheck, requests: readonly ClientRequest[]): readonly Anomaly[] {
     const [first] = requests;
     if (first === undefined) return [];
@@ -153,8 +154,8 @@ export function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<
 }
 
 /**
- * Returns the id of the first request of each type that failed the run by never succeeding. If the node is to
- * blame for not answering that request, an injected fault does not explain the failure.
+ * A run is invalid if a request type never succeeds. Returns the id of the first request of each such type. A missing
+ * reply to one of these requests is a reason for the verdict. Any other missing reply is tolerated.
  */
 function listFailingRequests(run: Run, { parts }: RunVerdict): ReadonlySet<number> {
   const { valid, analysis } = parts.get("stats") ?? {};

@@ -4,14 +4,10 @@
  * An `info` operation is not checked. A `fail` has no echo and therefore counts as wrong. So a node that
  * replies with a definite error fails this checker, while one that never replies does not.
  */
-import { type Datum, EdnList, isRecord, type Operation, pairCalls, type Run } from "@gossip-glomers/trace";
+import { type Datum, EdnList, isRecord, pairCalls, type Run } from "@gossip-glomers/trace";
 import { isSameDatum } from "../datum/identity.ts";
+import type { CompletedCall } from "../run/completed-call.ts";
 import type { Verdict } from "../verdict.ts";
-
-export interface CompletedCall {
-  readonly invocation: Operation;
-  readonly completion: Operation;
-}
 
 export interface EchoAnalysis {
   readonly kind: "echo";

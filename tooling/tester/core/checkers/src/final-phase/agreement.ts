@@ -12,13 +12,14 @@ export function findDisagreement<Read extends { readonly completion: Operation }
   getNode: (call: Read) => unknown,
 ): readonly [Read, Read] | null {
   const reads = calls.filter(({ completion }) => completion.f === "read" && completion.type === "ok");
-  const [first, ...others] = new Map(reads.map((read) => [getNode(read), read])).values();
+  const latestReadByNode = new Map(reads.map((read) => [getNode(read), read]));
+  const [first, ...others] = latestReadByNode.values();
   if (first === undefined) return null;
   const other = others.find(({ completion }) => !isSameDatum(completion.value, first.completion.value));
   return other === undefined ? null : [first, other];
 }
 
-/** Like `findDisagreement`, but only if both nodes were read again `patience` after their first answer. */
+/** Like `findDisagreement`, but reports two reads only if each began at least `patience` after its node first answered. */
 export function findLastingDisagreement(
   finalCalls: readonly NodeCall[],
   patience: Nanoseconds,

@@ -5,9 +5,9 @@
  * consistency models also let a node return stale data forever. Both are liveness problems, and a finite run
  * needs a deadline to detect them.
  *
- * Each client retries its request (a "question") until it gets an acceptable reply. A node fails if any
- * client is still waiting after `patience` has elapsed. The workload's checker separately decides whether the
- * replies are consistent with the history.
+ * Each client retries its request until it gets an acceptable reply. We call a request with its retries a
+ * *question*, and the time limit for it the *patience*. A question that exceeds the patience is *open*, and fails
+ * the node. The workload's checker separately decides whether the replies are consistent with the history.
  */
 import {
   type Datum,
@@ -20,7 +20,7 @@ import {
   type Run,
 } from "@gossip-glomers/trace";
 import { operationRecord } from "../datum/operation-record.ts";
-import type { CompletedCall } from "../echo/echo.ts";
+import type { CompletedCall } from "../run/completed-call.ts";
 import { readErrorName } from "../run/error-name.ts";
 import { selectVerdict, type Verdict } from "../verdict.ts";
 import { findLastingDisagreement } from "./agreement.ts";
@@ -81,7 +81,7 @@ export interface FinalPhaseRules extends RefusalRules {
   isRegularFailure?(completion: Operation): boolean;
   /** Whether a node may answer a request with an error, such as a shard that does not own the key. */
   mayRefuse?(call: CompletedCall, finalCalls: readonly CompletedCall[], concurrency: number): boolean;
-  /** Whether a run without the final phase sends the same final reads. If so, the figures include them. */
+  /** Whether Maelstrom's test sends the same final reads. If so, the message counts and latencies include them. */
   readonly asksMaelstromsReads?: boolean;
   /** Returns a function that checks a successful final-phase call for missing data. */
   inspectAnswers?(
@@ -126,28 +126,13 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
   const nodeCalls = addNodes(run, calls);
   const nodes = findNodes(run.messages.values());
   const cluster = { concurrency: options.concurrency, nodeCount: nodes.length };
-  const findOmission = options.inspectAnswers?.(run.history, cluster);
-  const isAccepted = (call: CompletedCall): boolean =>
-    isAnswered(call.completion, options) || isExemptRefusal(call, calls, options);
-  const questions: OpenQuestion[] = [];
-  const servedCalls: CompletedCall[][] = [];
-  for (const [node, callsOfNode] of Map.groupBy(nodeCalls, (call) => call.node)) {
-    const callsByClient = Map.groupBy(callsOfNode, ({ invocation }) =>
-      findClient(invocation, options.concurrency),
-    );
-    const question = [...callsByClient.values()]
-      .map((callsOfClient) =>
-        findOpenQuestion(node, callsOfClient, options.patience, isAccepted, findOmission),
-      )
-      .find((open) => open !== undefined && !isExemptAsSlow(run, open, options.patience));
-    if (question !== undefined) questions.push(question);
-    else servedCalls.push(callsOfNode.filter(({ completion }) => completion.type === "ok"));
-  }
+  const { questions, successesByNode } = examineNodes(run, calls, nodeCalls, cluster, options);
 
+  // A node that refuses may be a follower, but only if another node might be the single leader.
   const mayHaveLeader =
     options.allowsSingleLeader === true &&
     questions.length < nodes.length &&
-    !doNodesServeAtOnce(servedCalls);
+    !doNodesServeAtOnce(successesByNode);
   const refusedByFollowers = mayHaveLeader ? questions.filter(({ last }) => isRefusal(last.completion)) : [];
   const unanswered = questions.filter((question) => !refusedByFollowers.includes(question));
   const refusals = unanswered.length === 0 ? findRefusedType(nodeCalls, nodes, options) : [];
@@ -163,16 +148,41 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
     divergences: options.findDivergences?.(run.history) ?? [],
     isByDefinition: !options.maelstromCompat,
   };
-  const errors = open.map(toRecord);
-  if (disagreement !== null) {
-    errors.push({
-      type: keyword("disagreement"),
-      ops: disagreement.map(({ completion }) => operationRecord(completion)),
-    });
-  }
+  const errors = listErrorRecords(analysis);
   const result = errors.length === 0 ? {} : { errors };
   const definition = { valid: errors.length === 0, result, analysis };
   return selectVerdict({ definition, maelstrom: { valid: true, result, analysis } }, options.maelstromCompat);
+}
+
+interface NodeOutcomes {
+  /** The first open question of each node that has one. */
+  readonly questions: readonly OpenQuestion[];
+  /** The successful calls of each node that has no open question. */
+  readonly successesByNode: readonly (readonly CompletedCall[])[];
+}
+
+function examineNodes(
+  run: Run,
+  calls: readonly CompletedCall[],
+  nodeCalls: readonly NodeCall[],
+  cluster: Cluster,
+  options: FinalPhaseOptions,
+): NodeOutcomes {
+  const { concurrency, patience } = options;
+  const findOmission = options.inspectAnswers?.(run.history, cluster);
+  const isAccepted = (call: CompletedCall): boolean =>
+    isAnswered(call.completion, options) || isExemptRefusal(call, calls, options);
+  const questions: OpenQuestion[] = [];
+  const successesByNode: CompletedCall[][] = [];
+  for (const [node, callsOfNode] of Map.groupBy(nodeCalls, (call) => call.node)) {
+    const callsByClient = Map.groupBy(callsOfNode, ({ invocation }) => findClient(invocation, concurrency));
+    const question = [...callsByClient.values()]
+      .map((callsOfClient) => findOpenQuestion(node, callsOfClient, patience, isAccepted, findOmission))
+      .find((open) => open !== undefined && !isExemptAsSlow(run, open, patience));
+    if (question !== undefined) questions.push(question);
+    else successesByNode.push(callsOfNode.filter(({ completion }) => completion.type === "ok"));
+  }
+  return { questions, successesByNode };
 }
 
 /** Returns the completed calls that are marked as final, in the order of their invocations. */
@@ -201,6 +211,7 @@ export function findClient({ process }: Operation, concurrency: number): number 
   return Number(process) % concurrency;
 }
 
+/** Whether the node replied acceptably. For an `ask-again` retry, any reply counts, even an error. */
 export function isAnswered(completion: Operation, rules: FinalPhaseRules): boolean {
   if (isAskedAgain(completion)) return readErrorName(completion) !== "net-timeout";
   return completion.type === "ok" || rules.isRegularFailure?.(completion) === true;
@@ -260,6 +271,13 @@ function doNodesServeAtOnce(callsByNode: readonly (readonly CompletedCall[])[]):
     const next = spans[position + 1];
     return next !== undefined && next.node !== node && next.start < end;
   });
+}
+
+function listErrorRecords({ open, disagreement }: FinalPhaseAnalysis): readonly DatumRecord[] {
+  const errors = open.map(toRecord);
+  if (disagreement === null) return errors;
+  const ops = disagreement.map(({ completion }) => operationRecord(completion));
+  return [...errors, { type: keyword("disagreement"), ops }];
 }
 
 function toRecord({ node, last, omission }: OpenQuestion): DatumRecord {

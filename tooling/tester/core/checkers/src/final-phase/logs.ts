@@ -3,7 +3,7 @@
  * an offset for that key.
  */
 import { itemsOf } from "@gossip-glomers/trace";
-import type { CompletedCall } from "../echo/echo.ts";
+import type { CompletedCall } from "../run/completed-call.ts";
 import type { Omission } from "./final-phase.ts";
 
 /**

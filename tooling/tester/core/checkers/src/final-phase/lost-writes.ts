@@ -1,11 +1,14 @@
 /**
- * Finds the writes that a register has lost to an older value.
+ * Finds lost writes in txn-rw-register: a final read returns an old value that an acknowledged write should have
+ * replaced.
  *
- * A weak consistency model lets either of two concurrent writes win, and a write on another node is concurrent
- * until it arrives. But a write must replace a value that its own node had already acknowledged or returned.
+ * A weak consistency model lets either of two concurrent writes win, and writes on different nodes are concurrent
+ * until they replicate. So we require a write to replace a value only if the writing node had already acknowledged
+ * or returned that value. There are two cases:
  *
- * For a write of the main phase, we require that only on its own node. A retry may deliver the older value to
- * another node afterwards. For a write of the final phase, in which the cluster is idle, we require it everywhere.
+ * - The write belongs to the main phase. We check only the writing node's reads, because a retry may deliver the
+ *   old value to another node after the write.
+ * - The write belongs to the final phase. The cluster is idle by then, so we check the reads of every node.
  */
 import {
   type Datum,
@@ -17,13 +20,14 @@ import {
   runOfHistory,
 } from "@gossip-glomers/trace";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
-import type { CompletedCall } from "../echo/echo.ts";
+import type { CompletedCall } from "../run/completed-call.ts";
 import { type Cluster, findClient, type LostWrite, listFinalCalls } from "./final-phase.ts";
 import { listSteps, type Step } from "./transaction-steps.ts";
 
 /**
- * Virtual time may stand still between two requests, which real time never does. A node with a precise clock
- * then gets equal timestamps only because of the simulator. A clock that counts milliseconds has real ties.
+ * We treat two writes as concurrent if they are closer together than this. Virtual time may stand still between two
+ * requests, so even a node with a nanosecond clock can give both the same timestamp. The limit is far below 1 ms,
+ * because a millisecond clock also has such ties in real time, and they are bugs.
  */
 const MIN_WRITE_DISTANCE_NS: Nanoseconds = 1000;
 
@@ -46,31 +50,34 @@ export class MainWrites {
   }
 
   findLastAcknowledged(key: Datum): CompletedCall | undefined {
-    return this.#list(key).findLast(isAcknowledged)?.call;
+    return this.#listWrites(key).findLast(isAcknowledged)?.call;
   }
 
-  /** Finds a write that the reading node acknowledged after it had acknowledged the value that it returned. */
+  /** Checks whether the reading node acknowledged both the returned value and a newer write to the same key. */
   findLostOwnWrite(reader: CompletedCall, read: Step): LostWrite | undefined {
     const node = this.#findNode(reader);
-    const isOwn = (write: Write): boolean => isAcknowledged(write) && this.#findNode(write.call) === node;
+    const isAcknowledgedByReader = (write: Write): boolean =>
+      isAcknowledged(write) && this.#findNode(write.call) === node;
     const sources = this.#listSources(read);
     const older = sources.at(-1);
-    if (older === undefined || !sources.every(isOwn)) return undefined;
-    const lost = this.#list(read.key).findLast((write) => isOwn(write) && this.#mustReplace(write, older));
+    if (older === undefined || !sources.every(isAcknowledgedByReader)) return undefined;
+    const lost = this.#listWrites(read.key).findLast(
+      (write) => isAcknowledgedByReader(write) && this.#isCertainlyNewer(write, older),
+    );
     return lost === undefined ? undefined : toLostWrite(lost, older, older.call);
   }
 
-  /** Checks whether a read returned a value that the node of `overwrite` already had. */
+  /** Checks whether a read returned a value that `overwrite`, a write of the final phase, should have replaced. */
   findLostOverwrite(read: Step, overwrite: Write): LostWrite | undefined {
     const older = this.#listSources(read).at(-1);
-    if (older === undefined || !this.#mustReplace(overwrite, older)) return undefined;
+    if (older === undefined || !this.#isCertainlyNewer(overwrite, older)) return undefined;
     const earlierReads = listFinalCalls(this.#history).filter(
       ({ completion }) =>
         completion.type === "ok" &&
         completion.index < overwrite.call.invocation.index &&
         listSteps(completion, "read").some((step) => isSameStep(step, read)),
     );
-    // If no node had the value just before the overwrite, a retry has delivered it since.
+    // If no read returned the value before the overwrite, it may have arrived afterwards, in a late retry.
     if (earlierReads.length === 0) return undefined;
     const writer = this.#findNode(overwrite.call);
     const calls = isAcknowledged(older) ? [older.call, ...earlierReads] : earlierReads;
@@ -78,20 +85,23 @@ export class MainWrites {
     return earlier === undefined ? undefined : toLostWrite(overwrite, older, earlier);
   }
 
-  /** Last-write-wins may prefer the older write if a wall clock was wrong at any time between the two. */
-  #mustReplace({ call: newer }: Write, { call: older }: Write): boolean {
+  /**
+   * Whether the first write certainly comes after the second. Returns false if a clock fault overlaps the period
+   * between them, because a last-write-wins store may then prefer the older write.
+   */
+  #isCertainlyNewer({ call: newer }: Write, { call: older }: Write): boolean {
     if (newer.invocation.time - older.completion.time < MIN_WRITE_DISTANCE_NS) return false;
     return !this.#getClockFaults().some(
       ({ from, to }) => from <= newer.completion.time && older.invocation.time <= to,
     );
   }
 
-  /** A script may write the same value several times. */
+  /** Lists the writes of the value that a read returned. There may be several, because a script can repeat a value. */
   #listSources(read: Step): readonly Write[] {
-    return this.#list(read.key).filter(({ value }) => isSameDatum(value, read.value));
+    return this.#listWrites(read.key).filter(({ value }) => isSameDatum(value, read.value));
   }
 
-  #list(key: Datum): readonly Write[] {
+  #listWrites(key: Datum): readonly Write[] {
     return this.#getWritesByKey().get(identityOf(key)) ?? [];
   }
 

@@ -1,11 +1,12 @@
 /**
- * Separates Maelstrom's part of a run from what the final phase has added, because figures exclude that phase.
+ * Selects the *official part* of a run: the part that Maelstrom's test also has. Message counts and latencies are
+ * computed from it, so that they are comparable with Maelstrom's. The brackets show what it excludes:
  *
- *     transactions   main phase | recovery, questions
- *     kafka          main phase, recovery | questions | final polls | questions
+ *     transactions   main phase, [recovery, final requests]
+ *     kafka          main phase, recovery, [final requests], final polls, [final requests]
  *
- * "Questions" are the requests that the final phase adds. Maelstrom's part excludes the periods in which they
- * are sent, and ends with the last client operation that is not a question.
+ * The final phase marks its requests as `final`. The official part omits the periods in which clients send them, and
+ * ends with the last unmarked client operation.
  */
 import type { Nanoseconds, Operation, Run, TraceEvent } from "@gossip-glomers/trace";
 
@@ -15,17 +16,17 @@ export interface OfficialPart extends Pick<Run, "events" | "history"> {
 
 export function selectOfficialPart(run: Run): OfficialPart {
   const history = run.history.filter(({ final }) => final !== true);
-  const last = history.findLast(isOfClient);
+  const last = history.findLast(isClientOperation);
   const events: TraceEvent[] = [];
-  let isAsking = false;
+  let isInFinalRequests = false;
   for (const event of run.events) {
-    if (event.kind === "op" && isOfClient(event.op)) isAsking = event.op.final === true;
-    if (!isAsking) events.push(event);
+    if (event.kind === "op" && isClientOperation(event.op)) isInFinalRequests = event.op.final === true;
+    if (!isInFinalRequests) events.push(event);
     if (event.kind === "op" && event.op.index === last?.index) break;
   }
   return { events, history, end: last?.time ?? 0 };
 }
 
-function isOfClient({ process }: Operation): boolean {
+function isClientOperation({ process }: Operation): boolean {
   return process !== "nemesis";
 }

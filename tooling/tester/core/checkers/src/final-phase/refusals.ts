@@ -1,9 +1,10 @@
 /**
- * Finds a request type that gets only errors. Once the network is healthy, each node must serve it within
- * `patience`. If the workload allows a leader, one node is enough, and its followers may refuse forever.
+ * Finds a request type that keeps getting errors at the end of the final phase. Once the network is healthy, each
+ * node must serve every type within a time limit, `patience`. If the workload allows a single leader, one node is
+ * enough, and the followers may refuse forever.
  */
 import { isExactRecord, type Nanoseconds, type Operation, wireJson } from "@gossip-glomers/trace";
-import type { CompletedCall } from "../echo/echo.ts";
+import type { CompletedCall } from "../run/completed-call.ts";
 import { readErrorName } from "../run/error-name.ts";
 import { isAskedAgain } from "./asking-again.ts";
 
@@ -35,7 +36,7 @@ export function readAskedType({ value }: Operation): string {
   return isExactRecord(body) ? String(body.type) : "";
 }
 
-/** Whether a retry succeeded, or got an error that only a working node sends. */
+/** Whether a retry succeeded, or got one of the workload's `expectedErrors`. */
 export function isServed({ invocation, completion }: CompletedCall, rules: RefusalRules): boolean {
   if (completion.type === "ok") return true;
   const expected = rules.expectedErrors?.[readAskedType(invocation)] ?? [];
@@ -66,7 +67,8 @@ export function findRefusedType(
       if (last.invocation.time < deadline || !isRefused(last) || isServed(last, options)) continue;
       refusals.push({ node, first, last, attemptCount: attempts.length });
     }
-    if (refusals.length >= (options.allowsSingleLeader === true ? nodes.length : 1)) return refusals;
+    const minRefusals = options.allowsSingleLeader === true ? nodes.length : 1;
+    if (refusals.length >= minRefusals) return refusals;
   }
   return [];
 }

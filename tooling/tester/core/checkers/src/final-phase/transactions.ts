@@ -6,7 +6,7 @@
  */
 import { type Call, type Datum, lazily, type Operation, pairCalls } from "@gossip-glomers/trace";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
-import type { CompletedCall } from "../echo/echo.ts";
+import type { CompletedCall } from "../run/completed-call.ts";
 import { elementsOf } from "../transactions/transaction.ts";
 import {
   type Cluster,
@@ -33,10 +33,10 @@ export function inspectFinalReads(
 
   function inspectRead(reader: CompletedCall, read: Step): Omission | undefined {
     const { key, value } = read;
-    const due = finalWrites.filter(
+    const earlierWrites = finalWrites.filter(
       (write) => isSameDatum(write.key, key) && write.call.completion.index < reader.invocation.index,
     );
-    const latest = due.pop();
+    const latest = earlierWrites.pop();
     if (latest === undefined) {
       if (elementsOf(value).length > 0) return mainWrites.findLostOwnWrite(reader, read);
       const write = mainWrites.findLastAcknowledged(key);
@@ -45,20 +45,20 @@ export function inspectFinalReads(
     if (elementsOf(value).some((element) => isSameDatum(element, latest.value))) return undefined;
     // The read is stale only if all its values come from earlier acknowledged writes. A value from an
     // indeterminate write is acceptable, because that write may have taken effect last.
-    const isOutdated = (element: Datum) => due.some((write) => isSameDatum(write.value, element));
+    const isOutdated = (element: Datum) => earlierWrites.some((write) => isSameDatum(write.value, element));
     if (!elementsOf(value).every(isOutdated)) return mainWrites.findLostOverwrite(read, latest);
-    const overwritten = due.findLast((write) => isSameDatum(write.value, value))?.call;
+    const overwritten = earlierWrites.findLast((write) => isSameDatum(write.value, value))?.call;
     return { kind: "unread-write", key, write: latest.call, ...(overwritten && { overwritten }) };
   }
 
   return (call) => {
     const omissions = listSteps(call.completion, "read").flatMap((read) => inspectRead(call, read) ?? []);
-    // Prefer an empty key, which takes one write to explain. A lost write takes two.
+    // Prefer an `unread-write`, because it is simpler to explain than a `lost-write`.
     return omissions.find(({ kind }) => kind === "unread-write") ?? omissions[0];
   };
 }
 
-/** Compares the reads that precede the rounds of writes. Returns at most one divergence for each key. */
+/** Finds the keys on which nodes disagree before the final phase writes anything. Reports each key at most once. */
 export function findDivergedKeys(history: readonly Operation[]): readonly Divergence[] {
   const firstReads = new Map<Identity, CompletedCall & Step>();
   const divergences = new Map<Identity, Divergence>();
@@ -81,12 +81,15 @@ export function findDivergedKeys(history: readonly Operation[]): readonly Diverg
   return [...divergences.values()];
 }
 
-/** Keeps only the last successful attempt at each read, because an earlier one may have come too soon. */
+/**
+ * Lists the reads of the final phase's first stage. Keeps only the last successful attempt at each, because an
+ * earlier attempt may have preceded replication.
+ */
 function listFirstReads(history: readonly Operation[]): Iterable<CompletedCall> {
   const reads = new Map<string, CompletedCall>();
   for (const call of listFinalCalls(history)) {
     const { invocation, completion } = call;
-    // A repeated read may include a write, so only a transaction without reads starts the rounds.
+    // The first transaction without reads begins the next stage. A retried read may itself include a write.
     const keys = listSteps(invocation, "read").map(({ key }) => key);
     if (keys.length === 0) break;
     if (completion.type === "ok") reads.set(`${invocation.process} ${identityOf(keys)}`, call);

@@ -9,23 +9,23 @@
 import type { LogAnomalyName } from "../anomaly-names.ts";
 import type { LogAnalysis } from "./analysis.ts";
 import type { CasesByType, LogCase } from "./cases.ts";
-import { cycleCases } from "./cycles.ts";
-import { duplicateCases, inconsistentOffsetCases } from "./offset-conflicts.ts";
-import { externalOrderCases, internalOrderCases } from "./skips.ts";
-import { g1aCases, lostWriteCases, precommittedReadCases } from "./visibility.ts";
+import { findCycleCases } from "./cycles.ts";
+import { findDuplicateCases, findInconsistentOffsetCases } from "./offset-conflicts.ts";
+import { findExternalOrderCases, findInternalOrderCases } from "./skips.ts";
+import { findAbortedReadCases, findLostWriteCases, findPrecommittedReadCases } from "./visibility.ts";
 
 /**
  * Returns the anomalies found, grouped by Jepsen's type names. `unseen` is handled separately, because it has
  * a different shape.
  */
 export function findAnomalies(analysis: LogAnalysis): CasesByType {
-  const withinPolls = internalOrderCases(analysis, "polls");
-  const withinSends = internalOrderCases(analysis, "sends");
-  const betweenPolls = externalOrderCases(analysis, "polls");
-  const betweenSends = externalOrderCases(analysis, "sends");
+  const withinPolls = findInternalOrderCases(analysis, "polls");
+  const withinSends = findInternalOrderCases(analysis, "sends");
+  const betweenPolls = findExternalOrderCases(analysis, "polls");
+  const betweenSends = findExternalOrderCases(analysis, "sends");
   const byType: readonly (readonly [LogAnomalyName, readonly LogCase[]])[] = [
-    ["duplicate", duplicateCases(analysis)],
-    ["inconsistent-offsets", inconsistentOffsetCases(analysis)],
+    ["duplicate", findDuplicateCases(analysis)],
+    ["inconsistent-offsets", findInconsistentOffsetCases(analysis)],
     ["int-poll-skip", withinPolls.skips],
     ["int-nonmonotonic-poll", withinPolls.nonmonotonic],
     ["int-send-skip", withinSends.skips],
@@ -33,10 +33,10 @@ export function findAnomalies(analysis: LogAnalysis): CasesByType {
     ["poll-skip", betweenPolls.skips],
     ["nonmonotonic-poll", betweenPolls.nonmonotonic],
     ["nonmonotonic-send", betweenSends.nonmonotonic],
-    ["G1a", g1aCases(analysis)],
-    ["precommitted-read", precommittedReadCases(analysis)],
-    ["lost-write", lostWriteCases(analysis)],
-    ...cycleCases(analysis),
+    ["G1a", findAbortedReadCases(analysis)],
+    ["precommitted-read", findPrecommittedReadCases(analysis)],
+    ["lost-write", findLostWriteCases(analysis)],
+    ...findCycleCases(analysis),
   ];
   return new Map(byType.filter(([, cases]) => cases.length > 0));
 }

@@ -22,7 +22,7 @@ const MAX_LISTED_CASES: readonly (readonly [type: RegExp, limit: number])[] = [
  * @returns `worst-realtime-lag` in seconds, `bad-error-types`, `error-types`, `info-txn-causes`, and
  * `{count, errs}` for each type that was found
  */
-export function kafkaResult(
+export function buildKafkaResult(
   analysis: LogAnalysis,
   anomalies: ReadonlyMap<string, readonly LogCase[]>,
   unseen: Unseen | null,
@@ -37,18 +37,18 @@ export function kafkaResult(
     "worst-realtime-lag": lagRecord(worstLag),
     "bad-error-types": new EdnList(types.filter((type) => !allowedTypes.has(type)).map(keyword)),
     "error-types": new EdnList(types.map(keyword)),
-    "info-txn-causes": new EdnList(indeterminateCauses(analysis)),
+    "info-txn-causes": new EdnList(listIndeterminateCauses(analysis)),
     ...Object.fromEntries(types.map((type) => [type, errors.get(type)])),
   };
 }
 
 function casesRecord(type: string, cases: readonly LogCase[]): DatumRecord {
   if (type === "empty-transaction-graph") return { count: 1, errs: true };
-  const records = listedCases(type, cases).map(({ record }) => record());
+  const records = selectListedCases(type, cases).map(({ record }) => record());
   return { count: cases.length, errs: new EdnList(records) };
 }
 
-function listedCases(type: string, cases: readonly LogCase[]): readonly LogCase[] {
+function selectListedCases(type: string, cases: readonly LogCase[]): readonly LogCase[] {
   const limit = MAX_LISTED_CASES.find(([pattern]) => pattern.test(type))?.[1];
   if (limit === undefined) return cases;
   const bySize = cases.toSorted((a, b) => a.size - b.size);
@@ -56,7 +56,7 @@ function listedCases(type: string, cases: readonly LogCase[]): readonly LogCase[
 }
 
 /** Returns the distinct errors of indeterminate sends and polls. */
-function indeterminateCauses({ history }: LogAnalysis): Datum[] {
+function listIndeterminateCauses({ history }: LogAnalysis): Datum[] {
   const causes = new Map<Identity, Datum>();
   for (const { type, f, error = null } of history) {
     if (type === "info" && isLogFunction(f)) causes.set(identityOf(error), error);

@@ -8,7 +8,7 @@ import { messagesOf } from "./messages.ts";
 import type { VersionOrder } from "./version-order.ts";
 
 /** `G1a`, or aborted read: an acknowledged poll returned a message whose send failed. */
-export function g1aCases({ completed, writerOf }: LogAnalysis): LogCase[] {
+export function findAbortedReadCases({ completed, writerOf }: LogAnalysis): LogCase[] {
   const hasFailedSend = completed.some(
     ({ operation, sends }) => operation.type === "fail" && sends.length > 0,
   );
@@ -19,14 +19,14 @@ export function g1aCases({ completed, writerOf }: LogAnalysis): LogCase[] {
     for (const { key, messages } of polls) {
       for (const { value } of messages) {
         const writer = writerOf.get(key)?.get(value)?.operation;
-        if (writer?.type === "fail") cases.push(g1aCase(key, value, writer, reader));
+        if (writer?.type === "fail") cases.push(buildAbortedReadCase(key, value, writer, reader));
       }
     }
   }
   return cases;
 }
 
-function g1aCase(key: Identity, value: Identity, writer: Operation, reader: Operation): LogCase {
+function buildAbortedReadCase(key: Identity, value: Identity, writer: Operation, reader: Operation): LogCase {
   const record = () => ({
     key: datumOf(key),
     value: datumOf(value),
@@ -40,7 +40,7 @@ function g1aCase(key: Identity, value: Identity, writer: Operation, reader: Oper
  * `precommitted-read`: a transaction polled a message that it had sent itself. Kafka hides a message from all
  * consumers until its transaction commits. Like Jepsen, we report at most one case per transaction.
  */
-export function precommittedReadCases({ completed }: LogAnalysis): LogCase[] {
+export function findPrecommittedReadCases({ completed }: LogAnalysis): LogCase[] {
   const cases: LogCase[] = [];
   for (const { operation, sends, polls } of completed) {
     if (polls.length === 0) continue;
@@ -60,9 +60,9 @@ export function precommittedReadCases({ completed }: LogAnalysis): LogCase[] {
  * `lost-write`: a committed message is missing from every acknowledged poll, although the polls read past its
  * offset.
  */
-export function lostWriteCases(analysis: LogAnalysis): LogCase[] {
+export function findLostWriteCases(analysis: LogAnalysis): LogCase[] {
   return [...analysis.acknowledgedReads].flatMap(([key, readValues]) =>
-    lostWritesOfKey(analysis, key, readValues),
+    findLostWritesOfKey(analysis, key, readValues),
   );
 }
 
@@ -71,7 +71,11 @@ export function lostWriteCases(analysis: LogAnalysis): LogCase[] {
  * may share an offset. Two rules avoid false positives. A polled message proves only that polls reached its
  * *first* index. An unpolled message counts as lost only if polls reached its *last* index.
  */
-function lostWritesOfKey(analysis: LogAnalysis, key: Identity, readValues: ReadonlySet<Identity>): LogCase[] {
+function findLostWritesOfKey(
+  analysis: LogAnalysis,
+  key: Identity,
+  readValues: ReadonlySet<Identity>,
+): LogCase[] {
   const { orders, writerOf, readersOf, mustHaveCommitted } = analysis;
   const order = orders.get(key);
   if (order === undefined) return [];
@@ -122,7 +126,7 @@ function indexRanges({ log, indexOf, isOneToOne }: VersionOrder): IndexRanges {
 }
 
 /** Finds messages that a poll returned although nobody sent them, in the order of their first polls. */
-export function phantomCases({ readersOf, writerOf }: LogAnalysis): LogCase[] {
+export function findPhantomCases({ readersOf, writerOf }: LogAnalysis): LogCase[] {
   const cases: LogCase[] = [];
   for (const [key, readersByValue] of readersOf) {
     const writers = writerOf.get(key);

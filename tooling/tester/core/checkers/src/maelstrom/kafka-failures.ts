@@ -2,7 +2,7 @@
 import type { Identity } from "../datum/identity.ts";
 import type { LogAnalysis } from "../kafka/analysis.ts";
 import type { LogCase } from "../kafka/cases.ts";
-import { phantomCases } from "../kafka/visibility.ts";
+import { findPhantomCases } from "../kafka/visibility.ts";
 
 /** The `error` in Maelstrom's result for each kind of failure. */
 export const FAILURE_ERRORS = {
@@ -24,7 +24,7 @@ export function findMaelstromFailure(
   analysis: LogAnalysis,
   wasAnyKeyPolled: boolean,
 ): MaelstromFailure | undefined {
-  const phantoms = phantomCases(analysis);
+  const phantoms = findPhantomCases(analysis);
   if (phantoms.length > 0) return { kind: "phantom", cases: phantoms };
 
   for (const [key, { log }] of analysis.orders) {

@@ -2,8 +2,8 @@
  * Computes our verdict and Maelstrom's verdict on a kafka history (MAELSTROM.md 14). Both count the anomalies
  * of Jepsen's checker. Our verdict also counts messages that nobody sent, messages missing from a node's
  * final polls, polls that start too late, and offsets that nobody committed.
- * If Maelstrom's analysis would throw, its verdict is
- * unknown, but ours is still computed.
+ *
+ * If Maelstrom's analysis would throw, its verdict is unknown, but ours is still computed.
  */
 import {
   completeOpenCalls,
@@ -18,8 +18,8 @@ import { findAnomalies, listAllowedTypes } from "../kafka/anomalies.ts";
 import type { CasesByType, LogCase } from "../kafka/cases.ts";
 import { findInventedCommits, type InventedCommit, inventedCommitCase } from "../kafka/commits.ts";
 import { findUnseenAtEnd } from "../kafka/final-polls.ts";
-import { type Lag, worstRealtimeLag } from "../kafka/realtime-lag.ts";
-import { kafkaResult } from "../kafka/result.ts";
+import { findWorstRealtimeLag, type Lag } from "../kafka/realtime-lag.ts";
+import { buildKafkaResult } from "../kafka/result.ts";
 import { findSkippedStarts } from "../kafka/skipped-starts.ts";
 import { findUnseen, type Unseen } from "../kafka/unseen.ts";
 import type { CheckOptions } from "../run/check-options.ts";
@@ -56,7 +56,7 @@ export interface KafkaAnalysis {
  * Judges the sends and polls of a history. If the run recorded network messages, also judges the committed
  * offsets.
  *
- * @returns the fields of `kafkaResult`. Maelstrom's verdict adds `error` if Maelstrom's analysis would throw.
+ * @returns the fields of `buildKafkaResult`. Maelstrom's verdict adds `error` if Maelstrom's analysis would throw.
  * @throws {MalformedOperationError} if a send or a poll is malformed
  */
 export function checkKafka(
@@ -75,7 +75,7 @@ function analyseHistory(run: Run, history: readonly Operation[]): KafkaAnalysis 
   const log = analyse(run, history);
   const found = [...findAnomalies(log)];
   const allowedTypes = listAllowedTypes(log);
-  const worstLag = worstRealtimeLag(
+  const worstLag = findWorstRealtimeLag(
     log,
     history.filter(({ final }) => final !== true),
   );
@@ -138,7 +138,7 @@ function buildResult(
   // If the history lacks the final polls' results, report no unseen messages. Those polls may have returned
   // them.
   const knownUnseen = blindSpot === "unrecorded-polls" ? null : unseen;
-  return kafkaResult(log, new Map([...anomalies, ...allowed]), knownUnseen, worstLag, allowedTypes);
+  return buildKafkaResult(log, new Map([...anomalies, ...allowed]), knownUnseen, worstLag, allowedTypes);
 }
 
 function findBlindSpot(log: LogAnalysis): BlindSpot | null {
@@ -148,7 +148,7 @@ function findBlindSpot(log: LogAnalysis): BlindSpot | null {
 
 /**
  * Detects a Maelstrom 0.2.3 history.edn that was loaded without history.txt (MAELSTROM.md 10.7). There are
- * two signs: the final polls have no results, and the final `assign` operations have integer keys instead of
+ * two clues: the final polls have no results, and the final `assign` operations have integer keys instead of
  * strings. In any other history, we follow Jepsen and treat a poll without a result as empty.
  */
 function hasUnrecordedPolls({ history, identifyKey }: LogAnalysis): boolean {

@@ -26,10 +26,10 @@ const STEPS_PER_TURN = 500;
 
 /**
  * When the normal search has used this fraction of its budget, we try two shortcuts: forced-prefix.ts, and
- * then guided-search.ts. The guided search may use `GUESS_SHARE` of the budget.
+ * then guided-search.ts. The guided search may use `GUIDED_SEARCH_SHARE` of the budget.
  */
-const GUESS_AFTER_SHARE = 1 / 100;
-const GUESS_SHARE = 1 / 3;
+const SHORTCUTS_AFTER_SHARE = 1 / 100;
+const GUIDED_SEARCH_SHARE = 1 / 3;
 
 /**
  * Limits the memory held by paused searches. Once their combined step count reaches this limit, we stop
@@ -66,13 +66,13 @@ export interface KeyResult extends Pick<Partition, "key"> {
 
 /** The search of one key, with its budget. */
 interface Task {
-  /** Its initial state is the one after the partition's skipped operations. */
+  /** The model, with its initial state advanced past the partition's skipped operations. */
   model: AnyModel;
   partition: Partition;
   search: ModelSearch;
   readonly runner: SearchRunner;
   readonly budgetSteps: number;
-  hasGuessed: boolean;
+  hasTriedGuidedSearch: boolean;
 }
 
 /** Returns a result for each key, in the order of their first operations. */
@@ -119,23 +119,25 @@ function startTask(partition: Partition, model: AnyModel, options: ModelOptions)
     search,
     runner: new SearchRunner({ configurations, ...monitor }),
     budgetSteps: configurations,
-    hasGuessed: false,
+    hasTriedGuidedSearch: false,
   };
 }
 
+/** Continues a key's search for one turn. Tries the shortcuts if the search turns out to be hard. */
 function takeTurn(task: Task): SearchStatus {
   const { model, partition, search, runner, budgetSteps } = task;
   const status = runner.run(search, STEPS_PER_TURN);
-  const isHard = status === "paused" && runner.steps >= budgetSteps * GUESS_AFTER_SHARE;
-  if (!isHard || task.hasGuessed || runner.isStopped) return status;
+  const isHard = status === "paused" && runner.steps >= budgetSteps * SHORTCUTS_AFTER_SHARE;
+  if (!isHard || task.hasTriedGuidedSearch || runner.isStopped) return status;
   if (restartAfterPrefix(task)) return status;
-  task.hasGuessed = true;
+  task.hasTriedGuidedSearch = true;
   const guided = createGuidedSearch(model, partition.entries);
-  const hasFoundOrder = guided !== null && runner.run(guided, budgetSteps * GUESS_SHARE) === "reached-goal";
+  const hasFoundOrder =
+    guided !== null && runner.run(guided, budgetSteps * GUIDED_SEARCH_SHARE) === "reached-goal";
   return hasFoundOrder ? "reached-goal" : status;
 }
 
-/** Restarts the search after the forced prefix, if it has not got that far. Returns whether it did. */
+/** If the search is still inside the forced prefix, restarts it at the end of that prefix, and returns true. */
 function restartAfterPrefix(task: Task): boolean {
   const { model, partition, search } = task;
   const { count, state } = skipForcedPrefix(model, partition.entries);

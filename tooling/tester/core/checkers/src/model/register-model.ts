@@ -35,9 +35,9 @@ const MISMATCH = "precondition-failed";
  */
 const WINDOW_SIZES_OPS: readonly number[] = [60, 20, 8];
 
-/** The search for the report's diagram gets this many steps, plus `PICTURE_STEPS_PER_OP` per operation. */
-const PICTURE_STEPS = 100_000;
-const PICTURE_STEPS_PER_OP = 10;
+/** The search for the report's diagram gets this many steps, plus `DIAGRAM_STEPS_PER_OP` per operation. */
+const DIAGRAM_STEPS = 100_000;
+const DIAGRAM_STEPS_PER_OP = 10;
 
 const REGISTER: Model<Value, ModelOperation<string, Arguments, unknown>> = {
   initial: null,
@@ -52,6 +52,7 @@ const REGISTER: Model<Value, ModelOperation<string, Arguments, unknown>> = {
       case "cas":
         return [state === input.from ? { state: input.to ?? null } : { error: MISMATCH }, ...missing];
       default:
+        // This is the summary operation from `summarizeBefore`, which may write any of several values.
         return (input.values ?? []).map((value) => ({ state: value }));
     }
   },
@@ -73,9 +74,9 @@ export function findRegisterWitness(
   for (const size of WINDOW_SIZES_OPS) {
     const start = Math.min(completed.at(-size)?.invokedAt ?? 0, blocked.invokedAt);
     const entries = summarizeBefore(start, allEntries);
-    const last = entries.find(({ invokedAt }) => invokedAt === blocked.invokedAt);
-    if (last === undefined || !isContradictory(REGISTER, entries, last)) continue;
-    const witness = findWitness(REGISTER, entries, last);
+    const blockedEntry = entries.find(({ invokedAt }) => invokedAt === blocked.invokedAt);
+    if (blockedEntry === undefined || !isContradictory(REGISTER, entries, blockedEntry)) continue;
+    const witness = findWitness(REGISTER, entries, blockedEntry);
     if (witness.assumedCount > 0) continue;
     const invocations = new Set(witness.entries.map(({ invokedAt }) => invokedAt));
     return relevant.filter(({ invokedAt }) => invocations.has(invokedAt));
@@ -95,17 +96,21 @@ function summarizeBefore(start: number, entries: readonly RegisterEntry[]): read
   const [first] = updates;
   if (first === undefined) return recent;
   const values = new Set(updates.map(({ op }) => op.input.value ?? op.input.to ?? null));
+  // History positions are integers. Use two fractional positions just before `start`, so that the summary ends
+  // before the running updates begin, and those begin before any recent operation.
+  const summaryEnd = start - 0.5;
+  const runningStart = start - 0.25;
   const summary: ModelEntry = {
     ...first,
     op: { f: "earlier", input: { values: [...values] }, output: undefined },
     invokedAt: -1,
-    completedAt: start - 0.5,
+    completedAt: summaryEnd,
     isOptional: true,
   };
-  const lasting = updates.filter(({ completedAt }) => completedAt > start);
+  const stillRunning = updates.filter(({ completedAt }) => completedAt > start);
   return [
     summary,
-    ...lasting.map((entry) => ({ ...entry, invokedAt: start - 0.25, isOptional: true })),
+    ...stillRunning.map((entry) => ({ ...entry, invokedAt: runningStart, isOptional: true })),
     ...recent,
   ];
 }
@@ -120,7 +125,7 @@ export function findRegisterDeadEnd(
 ): DeadEnd | null {
   const entries = ops.flatMap(toEntry);
   const search = new ModelSearch(new StateMachine(REGISTER), entries);
-  const isExhausted = search.run(PICTURE_STEPS + PICTURE_STEPS_PER_OP * entries.length) === "exhausted";
+  const isExhausted = search.run(DIAGRAM_STEPS + DIAGRAM_STEPS_PER_OP * entries.length) === "exhausted";
   if (search.blocked?.invokedAt !== blocked.invokedAt) return null;
   const deadEnd = describeDeadEnd(REGISTER, { entries, skippedCount: 0 }, search);
   return deadEnd && { ...deadEnd, hasMoreStates: deadEnd.hasMoreStates || !isExhausted };

@@ -1,9 +1,10 @@
 /**
- * Finds contradictory operations among many concurrent writes, where witness.ts runs out of steps.
+ * Finds a witness (a few operations that contradict each other) in a register history with many concurrent writes.
  *
- * That search lets every other operation be omitted, which multiplies the states by two for each. This one
- * treats every other update as an indeterminate write, which the register search tries only if somebody reads
- * its value. That allows more orders, so it finds a witness mainly if the values are unique.
+ * witness.ts runs out of steps on such a history, because it makes every other operation optional, and each optional
+ * operation doubles the number of states. Here we turn every other update into an indeterminate write instead. The
+ * register search tries such a write only if a read needs its value, which is much cheaper. The conversion allows
+ * more orders than the real history does, so this method succeeds mainly if the written values are unique.
  */
 import { identityOf } from "../datum/identity.ts";
 import type { RegisterOp } from "../linearizability/register-op.ts";
@@ -25,7 +26,7 @@ export function findWitnessAmongWrites<Op extends RegisterOp>(
   ops: readonly Op[],
   blocked: Op,
 ): readonly Op[] | null {
-  // A failed cas observes any value but one, so every write would be relevant to it.
+  // Give up on a failed cas. It may have observed any value except one, so every write would be relevant.
   if (blocked.excluded !== undefined) return null;
   const relevant = ops.filter(({ invokedAt }) => invokedAt < blocked.completedAt);
   const candidates = relevant
@@ -33,13 +34,13 @@ export function findWitnessAmongWrites<Op extends RegisterOp>(
     .sort((a, b) => b.completedAt - a.completedAt)
     .slice(0, MAX_CANDIDATES);
   const observed = new Set([blocked, ...candidates].map(({ expected = null }) => identityOf(expected)));
-  const suppliers = relevant.filter(
+  const writesOfObservedValues = relevant.filter(
     ({ written }) => written !== undefined && observed.has(identityOf(written)),
   );
 
   function runTrial(chosen: readonly Op[]): boolean | null {
     const required = new Set([blocked, ...chosen]);
-    const others = suppliers.filter((op) => !required.has(op)).map(toIndeterminateWrite);
+    const others = writesOfObservedValues.filter((op) => !required.has(op)).map(toIndeterminateWrite);
     const trial = [...required, ...others].sort(compareInvocations);
     const { valid } = searchLinearization(trial, { configurations: TRIAL_STEPS });
     return valid === "unknown" ? null : !valid;

@@ -74,14 +74,15 @@ export function findMissingReplies(
   waiting: ReadonlySet<number>,
 ): MissingReplies {
   const end = run.events.at(-1)?.at ?? 0;
-  const isDue = ({ request }: ClientRequest) => !waiting.has(request.id);
+  const needsReply = ({ request }: ClientRequest) => !waiting.has(request.id);
+  // A stalled machine can explain a missing reply, unless the node never answers that request type at all.
   const silences = findSilences(run)
-    .filter(({ requests }) => requests.some(isDue))
+    .filter(({ requests }) => requests.some(needsReply))
     .filter(
       ({ first }) => isTypeNeverAnswered(run, first.request) || !mayBeDueToStall(end - first.at, lateness),
     );
   const skipped = findSkippedRequests(run)
-    .filter(isDue)
+    .filter(needsReply)
     .filter(({ request, at, until }) => {
       const mayHaveStalled = lateness >= MAX_HARMLESS_STALL_NS || mayBeDueToStall(until - at, lateness);
       return !mayHaveStalled || isTypeNeverAnswered(run, request);
@@ -92,7 +93,7 @@ export function findMissingReplies(
   return { silences: silences.filter(hasStopped), skipped };
 }
 
-/** A quick test that lets callers avoid `findMissingReplies`, which indexes the whole trace. */
+/** Whether an operation may have had no reply. If none may, skip `findMissingReplies`, which indexes the trace. */
 export function mayLackReply(run: Run, op: Operation): boolean {
   // Skip injected faults and Kafka client crashes. They also have the type `info`, but they send no request.
   if (op.process === "nemesis" || op.f === "crash") return false;
@@ -145,7 +146,7 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
  * - The network dropped a later message to or from the node, and the node kept sending afterwards.
  */
 function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean {
-  if (listReactions(run, request).some((call) => wasHindered(findOutcome(run, call)))) return true;
+  if (listReactions(run, request).some((call) => wasLostOrDelayed(findOutcome(run, call)))) return true;
 
   const loss = listLosses(run)
     .filter(({ at }) => at >= request.at)
@@ -156,7 +157,7 @@ function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean
 }
 
 /** Whether the network or a slow receiver kept a call from returning. */
-function wasHindered({ kind }: CallOutcome): boolean {
+function wasLostOrDelayed({ kind }: CallOutcome): boolean {
   return kind === "request-lost" || kind === "reply-lost" || kind === "undelivered" || kind === "late";
 }
 
@@ -211,7 +212,7 @@ function hasOtherExplanation(run: Run, request: ClientRequest): boolean {
 /** Whether the node was killed or paused at or around the time of the request. */
 function wasStopped(run: Run, request: ClientRequest): boolean {
   return listStops(run, request.node).some(
-    (stop) => changesAround(request, stop) || isInForce(stop, request.at),
+    (stop) => startsOrEndsAround(request, stop) || isInForce(stop, request.at),
   );
 }
 
@@ -231,7 +232,7 @@ function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
     const { kind } = findOutcome(run, rpc, rpc.at + SLOW_REPLY_NS);
     return kind === "late" || kind === "undelivered";
   };
-  const wasPeerStopped = listStops(run).some((stop) => changesAround(request, stop));
+  const wasPeerStopped = listStops(run).some((stop) => startsOrEndsAround(request, stop));
   const wasMessageLost = listLossesDuring(run, at - MAX_PEER_WAIT_NS, until + MAX_KILL_DELAY_NS).length > 0;
   return wasPeerStopped || wasMessageLost || rpcs.some(isSlow);
 }
@@ -241,6 +242,6 @@ function isAround({ at, until }: ClientRequest, time: Nanoseconds): boolean {
   return time > at - MAX_PEER_WAIT_NS && time < until + MAX_KILL_DELAY_NS;
 }
 
-function changesAround(request: ClientRequest, { from, to }: Fault): boolean {
+function startsOrEndsAround(request: ClientRequest, { from, to }: Fault): boolean {
   return isAround(request, from) || isAround(request, to);
 }

@@ -19,6 +19,7 @@ import {
 } from "@gossip-glomers/trace";
 import { selectVerdict, type Verdict } from "../verdict.ts";
 
+/** An `unheard-answer` is a reply that its client could not match with the request, so the request timed out. */
 type Mistake =
   "malformed-reply" | "unreadable-error" | "unheard-answer" | "failed-assertion" | "logged-data-race";
 
@@ -36,7 +37,7 @@ interface MistakeOptions {
 
 export const RACE_REPORT_START = "WARNING: DATA RACE";
 
-/** The header of the second access in a report of Go's race detector. */
+/** Matches the header of the second access in a report of Go's race detector. */
 const EARLIER_ACCESS = /^Previous (?:atomic )?(?:read|write) at 0x[\da-f]+ by /;
 
 /** Returns null if the run has none of these mistakes. */
@@ -80,11 +81,12 @@ function hasIllegalCode(reply: SendEvent | undefined): boolean {
 }
 
 /**
- * Excludes two messages that a correct node may send while a request times out: a second reply to an earlier
- * request, and a reply to another receiver, such as a peer that should relay it.
+ * Whether an unmatched reply was certainly meant for `request`, and so is malformed. While a request times out, a
+ * correct node may still send a second reply to an earlier request, or reply to a peer that should relay the reply.
  */
 function isCertainlyWrong({ request, reply, msgId }: UnmatchedReply): boolean {
   const inReplyTo = bodyField(reply, "in_reply_to");
+  // The node sent the request's envelope back without swapping `src` and `dest`.
   if (reply.src === request.src) return inReplyTo === msgId;
   const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
   return reply.dest === request.src && !isForEarlierRequest;

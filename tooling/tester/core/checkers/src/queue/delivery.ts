@@ -7,9 +7,9 @@
  * Under both, an element may be delivered only after a non-failed enqueue of that element has begun.
  */
 import { type Call, type Datum, pairCalls, type Run } from "@gossip-glomers/trace";
+import type { CompletedCall } from "../run/completed-call.ts";
 import { mergeValidity, type Verdict } from "../verdict.ts";
 import {
-  type CompletedCall,
   collectElements,
   isAcknowledged,
   isEmptyDequeue,

@@ -2,60 +2,38 @@
  * Runs all checkers on one run, and combines their verdicts into the map that Maelstrom writes to results.edn
  * (MAELSTROM.md 17.1).
  */
-import {
-  type DatumRecord,
-  lazily,
-  type Nanoseconds,
-  type Operation,
-  type Run,
-  runOfHistory,
-} from "@gossip-glomers/trace";
+import { type DatumRecord, lazily, type Nanoseconds, type Run, runOfHistory } from "@gossip-glomers/trace";
 import { checkAvailability, type RequiredAvailability } from "../availability/availability.ts";
 import { validityDatum } from "../datum/validity.ts";
 import { checkExceptions } from "../exceptions/exceptions.ts";
-import { isAskedAgain, selectPartBeforeAskingAgain } from "../final-phase/asking-again.ts";
+import { selectPartBeforeAskingAgain } from "../final-phase/asking-again.ts";
 import { checkFinalPhase, type FinalPhaseOptions } from "../final-phase/final-phase.ts";
-import { selectOfficialPart } from "../final-phase/official-part.ts";
-import { readAskedType } from "../final-phase/refusals.ts";
-import { ModelError } from "../model/model-error.ts";
+import { type OfficialPart, selectOfficialPart } from "../final-phase/official-part.ts";
 import { checkNet } from "../net/net.ts";
 import { countServerBytes } from "../net/server-bytes.ts";
 import { checkMistakes } from "../node-faults/mistakes.ts";
 import { checkNodeFaults } from "../node-faults/node-faults.ts";
 import { checkPerf } from "../perf/perf.ts";
 import type { CheckOptions } from "../run/check-options.ts";
-import { MalformedOperationError } from "../run/malformed-operation.ts";
-import { checkStats } from "../stats/stats.ts";
-import { findBrokenFunctions } from "../stats/unexplained-failures.ts";
-import { type BothVerdicts, mergeValidity, selectVerdict, type Validity, type Verdict } from "../verdict.ts";
-import type { AnyAnalysis, WorkloadAnalysis } from "./analysis.ts";
+import { type BothVerdicts, mergeValidity, type Validity, type Verdict } from "../verdict.ts";
+import type { WorkloadAnalysis } from "./analysis.ts";
+import { judgeStats, type StatsOptions } from "./judge-stats.ts";
+import { type PartVerdict, runChecker } from "./part-verdict.ts";
 
 /** The checker of a workload: a pure function of a run. */
 export type Checker = (run: Run, options: CheckOptions) => Verdict<WorkloadAnalysis>;
 
-export interface JudgeOptions extends CheckOptions {
+export interface JudgeOptions extends StatsOptions {
   /** The value of `--availability`. */
   readonly availability: RequiredAvailability;
-  /** Whether a failed operation got a regular answer, such as "already locked". That counts as success. */
-  readonly isAnswer?: (completion: Operation) => boolean;
   /**
-   * Whether an operation failed because of the current state, like a cas mismatch. Our verdict counts such
-   * failures as successes in `stats`, because the workload's checker verifies them, unless
-   * `findBrokenFunctions` lists their function. Maelstrom's verdict counts them as failures.
+   * The script lines and the kinds of random fault that never fired. If there are any, the run cannot be valid,
+   * because the requested test did not take place.
    */
-  readonly isRefusal?: (completion: Operation) => boolean;
-  /** Whether the test itself caused an operation to fail. This counts as a success in `stats`. */
-  readonly isExempt?: (completion: Operation) => boolean;
-  /** The script lines and kinds of random fault that never fired. With any, the requested test did not take place. */
   readonly unfired?: readonly string[];
-  /** Whether this is a challenge's official test, which must satisfy Maelstrom's `stats` too. */
-  readonly isOfficialTest?: boolean;
   /** Set if the run had a final phase. */
   readonly finalPhaseRules?: Omit<FinalPhaseOptions, "maelstromCompat">;
 }
-
-/** The verdict of any checker. Its analysis is null if the checker only counts, or if it threw. */
-export type PartVerdict = Verdict<AnyAnalysis | null>;
 
 export interface RunVerdict {
   readonly valid: Validity;
@@ -70,31 +48,46 @@ export interface RunVerdict {
    * Lazy, because extra tests, sweeps and the shrinker do not need it.
    */
   readonly countServerBytes: () => number | null;
-  /** When the part of the run ends that the figures describe. Undefined if they describe all of it. */
+  /** The message counts and latencies cover the run up to this time. Undefined if they cover the whole run. */
   readonly figuresEnd?: Nanoseconds | undefined;
+}
+
+/** The slices of a run that the checkers examine. The final phase is our addition, so some checkers exclude it. */
+interface RunSlices {
+  /** The run without the retries at the end of the final phase (asking-again.ts). */
+  readonly run: Run;
+  /** The part that Maelstrom's test also has. Undefined if that is the whole run. */
+  readonly official: OfficialPart | undefined;
+  /** The run without any operation of the final phase, whose retries would skew the success rate. */
+  readonly forAvailability: Run;
+}
+
+function sliceRun(wholeRun: Run, { finalPhaseRules }: JudgeOptions): RunSlices {
+  const beforeRetries = selectPartBeforeAskingAgain(wholeRun);
+  const run = beforeRetries === undefined ? wholeRun : { ...wholeRun, history: beforeRetries.history };
+  if (finalPhaseRules === undefined) return { run, official: beforeRetries, forAvailability: run };
+  return {
+    run,
+    official: finalPhaseRules.asksMaelstromsReads === true ? beforeRetries : selectOfficialPart(run),
+    forAvailability: runOfHistory(run.history.filter(({ final }) => final !== true)),
+  };
 }
 
 /** Judges a run with the workload-specific checker and the common checkers. */
 export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptions): RunVerdict {
   const { maelstromCompat, origin = "glomers", finalPhaseRules } = options;
-  const earlierPart = selectPartBeforeAskingAgain(wholeRun);
-  const run = earlierPart === undefined ? wholeRun : { ...wholeRun, history: earlierPart.history };
-  // Exclude the final phase from availability. It has its own checker, and its retries would skew the success
-  // rate.
-  const counted =
-    finalPhaseRules === undefined ? run : runOfHistory(run.history.filter(({ final }) => final !== true));
-  const extendsMaelstromsRun = finalPhaseRules !== undefined && finalPhaseRules.asksMaelstromsReads !== true;
-  const official = extendsMaelstromsRun ? selectOfficialPart(run) : earlierPart;
+  const { run, official, forAvailability } = sliceRun(wholeRun, options);
+  const forStats = official === undefined ? run : { ...run, history: official.history };
   const parts = new Map<string, PartVerdict>([
     // In Maelstrom, perf and timeline only draw pictures, so they always pass.
     ["perf", checkPerf()],
     ["timeline", { valid: true, result: {}, analysis: null }],
     ["exceptions", runChecker(() => checkExceptions(run))],
+    ["stats", judgeStats(forStats, wholeRun, options)],
     [
-      "stats",
-      judgeStats(official === undefined ? run : { ...run, history: official.history }, wholeRun, options),
+      "availability",
+      runChecker(() => checkAvailability(forAvailability, options.availability, options.isAnswer)),
     ],
-    ["availability", runChecker(() => checkAvailability(counted, options.availability, options.isAnswer))],
   ]);
   // Omit `net` for a history without messages, where zero counts would be misleading.
   const hasMessages = run.events.length > 0;
@@ -133,42 +126,6 @@ export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptio
   };
 }
 
-/** @param run - Maelstrom's part of `wholeRun` */
-function judgeStats(run: Run, wholeRun: Run, options: JudgeOptions): PartVerdict {
-  const { isAnswer, isExempt, isRefusal, origin, maelstromCompat } = options;
-  const isAcceptable = (op: Operation): boolean => isAnswer?.(op) === true || isExempt?.(op) === true;
-  const isExpected = (op: Operation): boolean => isAcceptable(op) || isRefusal?.(op) === true;
-  const check = (counts: (op: Operation) => boolean): PartVerdict => {
-    const stats = runChecker(() => checkStats(run, counts));
-    if (origin !== "bare history") return stats;
-    // In Maelstrom's workloads, every operation type should succeed at least once. A standalone history makes
-    // no such promise, but it proves nothing unless some operation succeeded.
-    const hasSuccess = run.history.some((op) => op.process !== "nemesis" && (op.type === "ok" || counts(op)));
-    return { ...stats, valid: hasSuccess || "unknown" };
-  };
-  const broken = isRefusal === undefined ? new Set() : findBrokenFunctions(run, isExpected);
-  const maelstrom = check((op) => isAcceptable(op) && !broken.has(op.f));
-  if (maelstrom.valid === true && isRefusal === undefined) return maelstrom;
-  const strict = check((op) => isExpected(op) && !broken.has(op.f));
-  // A short run, or one with a long fault, may give a correct node no chance before the final phase. A success
-  // in that phase is no pass either, because the phase has no faults and little latency.
-  const isServedAtEnd =
-    strict.valid === false &&
-    strict.analysis?.kind === "stats" &&
-    options.isOfficialTest !== true &&
-    [...strict.analysis.neverOk.keys()].every((f) => succeedsInFinalPhase(f, wholeRun, isAnswer));
-  const definition: PartVerdict = isServedAtEnd
-    ? { ...strict, valid: "unknown", result: { ...strict.result, "served-only-at-end?": true } }
-    : strict;
-  return selectVerdict({ definition, maelstrom }, maelstromCompat);
-}
-
-function succeedsInFinalPhase(f: string, { history }: Run, isAnswer: JudgeOptions["isAnswer"]): boolean {
-  return history
-    .filter((op) => op.final === true && (op.type === "ok" || isAnswer?.(op) === true))
-    .some((op) => (isAskedAgain(op) ? readAskedType(op) : op.f) === f);
-}
-
 /** Switches from our verdict to Maelstrom's, or vice versa. Used to compare a run with its stored result. */
 export function otherVerdict(verdict: RunVerdict): RunVerdict {
   const parts = new Map<string, PartVerdict>();
@@ -177,26 +134,6 @@ export function otherVerdict(verdict: RunVerdict): RunVerdict {
   }
   const valid = mergeValidity([verdict.nodeFaults, ...parts.values()].map((part) => part.valid));
   return { ...verdict, valid, parts };
-}
-
-/** Turns an exception into an unknown verdict, so that the other checkers' results survive. */
-function runChecker(check: () => PartVerdict): PartVerdict {
-  try {
-    return check();
-  } catch (error) {
-    if (error instanceof MalformedOperationError) {
-      return {
-        valid: "unknown",
-        result: { error: error.message },
-        analysis: { kind: "malformed-operation", error },
-      };
-    }
-    if (error instanceof ModelError) {
-      return { valid: "unknown", result: { error: error.message }, analysis: { kind: "model-error", error } };
-    }
-    const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    return { valid: "unknown", result: { error: text }, analysis: null };
-  }
 }
 
 /** These parts have `:valid?` as their last field. The others have it first. */

@@ -1,7 +1,10 @@
 /**
- * Finds the request types that fail on a working node. A correct store may refuse every cas of a short run,
- * so a refusal can count as the type's one required success. But a broken handler refuses a missing key too,
- * so refusals count only if something outside the handler explains each of the type's other failures.
+ * Finds the request types whose handlers seem to be broken.
+ *
+ * `stats` requires each type to succeed once. A correct store may reject every cas in a short run, so we let a
+ * rejection such as "key does not exist" count as that success. But a broken handler may also reject a missing key,
+ * and fail on every other request. So rejections count only if all other failures of the type have an outside
+ * cause, such as a fault or a conflict.
  */
 import {
   type Call,
@@ -19,7 +22,7 @@ const CONFLICT_ERRORS: ReadonlySet<unknown> = new Set(["txn-conflict", "abort", 
 /**
  * Returns the functions that never succeeded, and failed at least once for no visible reason.
  *
- * @param isExpected - whether a failure is a refusal, or excused for another reason
+ * @param isExpected - whether a failure is a refusal, or is exempt for another reason
  */
 export function findBrokenFunctions(
   run: Run,

@@ -23,11 +23,11 @@ import {
   typeOf,
 } from "@gossip-glomers/trace";
 
-/**
- * We report a link only if it carried at least this many distinct requests, and the oldest was sent at least
- * this many times. Fewer messages could look like retries by chance.
- */
-const MIN_PILE_SIZE = 5;
+/** We report a link only if it carried at least this many distinct requests. Fewer could match by chance. */
+const MIN_RETRIED_REQUESTS = 5;
+
+/** For the same reason, the oldest request must have been sent at least this many times. */
+const MIN_COPIES = 5;
 
 /**
  * Each request waits before its first retry. To allow for jitter, these waits may differ by up to this
@@ -80,25 +80,28 @@ function isEverAnswered(run: Run, type: string): boolean {
 
 /** @param sent - all messages of one type on the link */
 function examineLink(run: Run, sent: readonly SendEvent[]): EndlessRetries | null {
-  const pile = [...Map.groupBy(sent, fingerprintMessage).values()];
-  const [oldest = []] = pile;
-  if (pile.length < MIN_PILE_SIZE || oldest.length < MIN_PILE_SIZE) return null;
+  const requests = [...Map.groupBy(sent, fingerprintMessage).values()];
+  const [oldest = []] = requests;
+  if (requests.length < MIN_RETRIED_REQUESTS || oldest.length < MIN_COPIES) return null;
   // Use only delivered copies, since the receiver could not have answered lost ones.
   const [first, second] = oldest.filter(({ id }) => run.deliveries.has(id));
   if (first === undefined || second === undefined) return null;
 
   const end = run.events.at(-1)?.at ?? 0;
-  const recentPeriodsNs = getTime(oldest, -1) - getTime(oldest, -3);
-  const isStillResent = (copies: Copies) => end - getTime(copies, -1) <= recentPeriodsNs;
-  const hasGrown = pile.some((copies) => getTime(copies, 0) > getTime(oldest, 1));
-  if (!pile.every(isStillResent) || !hasGrown) return null;
-  if (!shareTimeout(pile) || comeInBursts(sent, oldest)) return null;
-  return { requestCount: pile.length, first, second };
+  // A request is still being retried if its last copy is no older than two of the oldest request's intervals.
+  const lastTwoIntervalsNs = getTime(oldest, -1) - getTime(oldest, -3);
+  const isStillResent = (copies: Copies) => end - getTime(copies, -1) <= lastTwoIntervalsNs;
+  // Retries accumulate: new requests must have appeared after the oldest was first retried.
+  const firstRetryAt = getTime(oldest, 1);
+  const hasNewerRequests = requests.some((copies) => getTime(copies, 0) > firstRetryAt);
+  if (!requests.every(isStillResent) || !hasNewerRequests) return null;
+  if (!shareTimeout(requests) || comeInBursts(sent, oldest)) return null;
+  return { requestCount: requests.length, first, second };
 }
 
 /** Whether all requests had about the same delay before their first retry. */
-function shareTimeout(pile: readonly Copies[]): boolean {
-  const repeated = pile.filter(({ length }) => length > 1);
+function shareTimeout(requests: readonly Copies[]): boolean {
+  const repeated = requests.filter(({ length }) => length > 1);
   const delays = repeated.map((copies) => getTime(copies, 1) - getTime(copies, 0)).sort((a, b) => a - b);
   return (delays.at(-1) ?? 0) <= (delays[0] ?? 0) * MAX_JITTER_FACTOR;
 }
@@ -117,7 +120,7 @@ function comeInBursts(sent: readonly SendEvent[], oldest: Copies): boolean {
   return false;
 }
 
-/** @param position - negative to count from the last copy */
+/** Returns when a copy was sent. A negative position counts from the end, so -1 is the last copy. */
 function getTime(copies: Copies, position: number): Nanoseconds {
   return copies.at(position)?.at ?? 0;
 }

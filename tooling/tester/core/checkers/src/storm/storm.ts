@@ -1,5 +1,6 @@
 /**
- * Detects a message storm. It makes no run invalid, but it can stop a run, which then fails a challenge.
+ * Detects a message storm in a finished run. A storm does not make the run invalid. However, the engine may stop
+ * the run because of it, and a stopped run fails a challenge.
  *
  * Replies to clients may still be right, so Maelstrom does not object. But queues grow until clients time
  * out, and then every other symptom points at the wrong place.
@@ -115,25 +116,19 @@ function detectStorm(run: Run): Storm | null {
   const operations = run.history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
   const traffic = listTraffic(run);
   const standstill = listStandstillTraffic(run);
-  const isStandstill = standstill.length > 0;
-  if (traffic.length < MIN_REPEATS || (operations.length === 0 && !isStandstill)) return null;
+  if (traffic.length < MIN_REPEATS || (operations.length === 0 && standstill.length === 0)) return null;
 
   const finalTraffic = sampleFinalTraffic(run, traffic);
-  const replyChain = findReplyChain(run, finalTraffic);
   const isHeavy = traffic.length > operations.length * MAX_MESSAGES_PER_OPERATION;
-  const excess = isStandstill ? standstill : traffic;
-  const repeated =
-    isStandstill || isHeavy ? findMostRepeated(run, excess) : findCirculatingValue(run, finalTraffic);
-  const repetition = repeated === null ? null : traceFrequentRepetition(run, repeated);
+  const volume = { traffic, finalTraffic, standstill, isHeavy };
+  const repetition = findRepetition(run, volume);
+  const replyChain = findReplyChain(run, finalTraffic);
+  const isStorm = replyChain !== null || isExcessive(run, volume, repetition);
 
-  const isHeavyStorm =
-    isHeavy && (isFast(run, traffic) || circulatesNeedlessly(run, repetition, finalTraffic));
-  const isLightStorm = !isHeavy && repetition !== null && isCirculating(repetition);
-  const isStorm = isStandstill || isHeavyStorm || isLightStorm || replyChain !== null;
-  const comesBack = repetition !== null && isCirculating(repetition);
-  // Look for a loop only in a storm or in fast traffic. On a slow network, periodic gossip can look like a
-  // loop if its interval equals the latency.
-  const mayLoop = !comesBack && finalTraffic.length >= MIN_REPEATS && (isStorm || isFast(run, traffic));
+  // Look for a forwarding loop only in a storm or in fast traffic. On a slow network, periodic gossip can look
+  // like a loop if its interval equals the latency.
+  const isLoopKnown = repetition !== null && isCirculating(repetition);
+  const mayLoop = !isLoopKnown && finalTraffic.length >= MIN_REPEATS && (isStorm || isFast(run, traffic));
   const loop = mayLoop ? findForwardingLoop(run, finalTraffic) : null;
   const storm: Storm = {
     messageCount: traffic.length,
@@ -144,11 +139,40 @@ function detectStorm(run: Run): Storm | null {
     loop,
     retries: null,
   };
-  if (isStorm) return storm;
+  const hasLongLoop = loop !== null && loop.hopCount >= MIN_REPEATS;
+  if (isStorm || hasLongLoop) return storm;
 
-  if (loop !== null && loop.hopCount >= MIN_REPEATS) return storm;
   const retries = findEndlessRetries(run, finalTraffic);
   return retries === null ? null : { ...storm, retries };
+}
+
+interface Volume {
+  /** All messages that do not involve a client. */
+  readonly traffic: readonly SendEvent[];
+  /** A sample of the messages between nodes at the end of the run. */
+  readonly finalTraffic: readonly SendEvent[];
+  readonly standstill: readonly SendEvent[];
+  /** Whether the traffic exceeds `MAX_MESSAGES_PER_OPERATION`. */
+  readonly isHeavy: boolean;
+}
+
+/** Finds the message that best represents the possible storm. Returns null unless it was repeated often. */
+function findRepetition(run: Run, { traffic, finalTraffic, standstill, isHeavy }: Volume): Repetition | null {
+  let sample: SendEvent | null;
+  if (standstill.length > 0) sample = findMostRepeated(run, standstill);
+  else if (isHeavy) sample = findMostRepeated(run, traffic);
+  else sample = findCirculatingValue(run, finalTraffic);
+  if (sample === null) return null;
+  const repetition = traceRepetition(run, sample);
+  return repetition.copies.length < MIN_REPEATS ? null : repetition;
+}
+
+/** Whether the amount of traffic, or its most repeated message, proves a storm. */
+function isExcessive(run: Run, volume: Volume, repetition: Repetition | null): boolean {
+  const { traffic, finalTraffic, standstill, isHeavy } = volume;
+  if (standstill.length > 0) return true;
+  if (isHeavy) return isFast(run, traffic) || circulatesNeedlessly(run, repetition, finalTraffic);
+  return repetition !== null && isCirculating(repetition);
 }
 
 /**
@@ -166,8 +190,8 @@ function circulatesNeedlessly(
 }
 
 /**
- * Clears `comesBack` unless receipts drive the sends. Copies also come back if two nodes each resend a value on
- * a timer, and nothing is forwarded then.
+ * Clears `comesBack` unless receiving a copy is what triggers each send. A sender also keeps receiving copies if two
+ * nodes each resend a value on a timer, but that is not a forwarding loop.
  */
 export function requireProofOfLoop(run: Run, repetition: Repetition): Repetition {
   if (!repetition.comesBack) return repetition;
@@ -180,7 +204,10 @@ export function requireProofOfLoop(run: Run, repetition: Repetition): Repetition
   return { ...repetition, comesBack: isLoop };
 }
 
-/** In real time, a busy node reacts too irregularly for the other proofs, but never waits between copies. */
+/**
+ * Whether the copies are too frequent for a timer to have sent them. We need this test in real time, where a busy node
+ * reacts too irregularly for the other tests.
+ */
 function outpacesTimers({ first, copies }: Repetition): boolean {
   const duration = (copies.at(-1) ?? first).at - first.at;
   return duration <= copies.length * MAX_BURST_GAP_NS;
@@ -209,11 +236,6 @@ function findMostRepeated(run: Run, traffic: readonly SendEvent[]): SendEvent | 
   return largestGroup?.[0] ?? null;
 }
 
-function traceFrequentRepetition(run: Run, sample: SendEvent): Repetition | null {
-  const repetition = traceRepetition(run, sample);
-  return repetition.copies.length < MIN_REPEATS ? null : repetition;
-}
-
 /** Collects all copies of `sample` that have the same sender and receiver. */
 function traceRepetition(run: Run, sample: SendEvent): Repetition {
   const journal = Journal.of(run);
@@ -232,7 +254,7 @@ function traceRepetition(run: Run, sample: SendEvent): Repetition {
   };
 }
 
-/** Whether a request's fields come from a client, or vary. A constant such as `version: 2` says nothing. */
+/** Whether a request's fields come from a client, or vary. A constant such as `version: 2` is not content. */
 function hasContent(run: Run, request: SendEvent): boolean {
   const fields = fingerprintFields(request);
   if (fields === "{}") return false;

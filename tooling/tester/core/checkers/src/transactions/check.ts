@@ -84,7 +84,7 @@ interface Task {
 function checkTransactions(workload: Workload, run: Run, options: TransactionOptions): TransactionVerdict {
   const { consistencyModels: models = ["strict-serializable"], maelstromCompat = false } = options;
   const unknown = unknownModels(models);
-  if (unknown.length > 0) return unknownModelVerdict(unknown);
+  if (unknown.length > 0) return rejectUnknownModels(unknown);
   const { calls: transactions, events } = readTransactions(run.history, workload.write);
   const task = { workload, transactions, events, models, prohibited: anomaliesProhibitedBy(models) };
 
@@ -95,15 +95,15 @@ function checkTransactions(workload: Workload, run: Run, options: TransactionOpt
     ...options.monitor,
   });
   if (!maelstromCompat && isValidForMaelstromToo(decision, models)) {
-    return ownVerdict(task, decision, emptyAnalysis(workload, transactions));
+    return buildOwnVerdict(task, decision, emptyAnalysis(workload, transactions));
   }
 
-  const maelstrom = maelstromVerdict(task);
+  const maelstrom = computeMaelstromVerdict(task);
   const { analysis } = maelstrom;
   const found = analysis.kind === "transactions" ? analysis.found : emptyAnalysis(workload, transactions);
   let definition = prefersMaelstrom(task, decision, maelstrom)
     ? maelstrom
-    : ownVerdict(task, decision, found);
+    : buildOwnVerdict(task, decision, found);
   // Skip the altered-reply check for a standalone history file, because its clients may not follow
   // Maelstrom's protocol.
   if (definition.valid !== false && options.origin !== "bare history") {
@@ -178,7 +178,7 @@ function createAnalysis({ prohibited }: Task, found: ElleAnalysis): TransactionA
   };
 }
 
-function ownVerdict(task: Task, decision: Decision, found: ElleAnalysis): TransactionVerdict {
+function buildOwnVerdict(task: Task, decision: Decision, found: ElleAnalysis): TransactionVerdict {
   const { workload } = task;
   const analysis: TransactionAnalysis = {
     ...createAnalysis(task, found),
@@ -199,9 +199,15 @@ function ownVerdict(task: Task, decision: Decision, found: ElleAnalysis): Transa
   }
 }
 
-function maelstromVerdict({ workload, transactions, events, models, prohibited }: Task): TransactionVerdict {
+function computeMaelstromVerdict({
+  workload,
+  transactions,
+  events,
+  models,
+  prohibited,
+}: Task): TransactionVerdict {
   const unknown = modelsUnknownToElle(models);
-  if (unknown.length > 0) return unknownModelVerdict(unknown);
+  if (unknown.length > 0) return rejectUnknownModels(unknown);
   try {
     const found = analyzeLikeElle(workload, transactions, events, prohibited);
     const { valid, result, reported } = judgeLikeMaelstrom(found, prohibited);
@@ -217,15 +223,15 @@ function maelstromVerdict({ workload, transactions, events, models, prohibited }
     return { valid, result, analysis };
   } catch (error) {
     if (!(error instanceof UncheckableHistory)) throw error;
-    return uncheckable(error.reason);
+    return buildUncheckableVerdict(error.reason);
   }
 }
 
-function unknownModelVerdict(models: readonly string[]): TransactionVerdict {
-  return uncheckable({ kind: "unknown-consistency-model", operations: [], models });
+function rejectUnknownModels(models: readonly string[]): TransactionVerdict {
+  return buildUncheckableVerdict({ kind: "unknown-consistency-model", operations: [], models });
 }
 
 /** Builds the verdict that Maelstrom writes when its checker throws: `{:valid? :unknown, :error …}`. */
-function uncheckable(reason: UncheckableReason): TransactionVerdict {
+function buildUncheckableVerdict(reason: UncheckableReason): TransactionVerdict {
   return { valid: "unknown", result: { error: reason.kind }, analysis: { kind: "uncheckable", reason } };
 }

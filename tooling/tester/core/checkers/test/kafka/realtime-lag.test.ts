@@ -3,7 +3,7 @@ import { type Datum, keyword, type Operation, runOfHistory } from "@gossip-glome
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { analyse } from "../../src/kafka/analysis.ts";
-import { type Lag, worstRealtimeLag } from "../../src/kafka/realtime-lag.ts";
+import { findWorstRealtimeLag, type Lag } from "../../src/kafka/realtime-lag.ts";
 
 interface Step {
   readonly process: number;
@@ -110,7 +110,9 @@ test("the worst lag equals the result of a brute-force search", async () => {
       (steps, tick) => {
         // With a coarse clock, lags are often equal.
         const history = toHistory(steps).map((op) => ({ ...op, time: Math.floor(op.time / tick) }));
-        expect(worstRealtimeLag(analyse(runOfHistory(history)))).toStrictEqual(worstLagByDefinition(history));
+        expect(findWorstRealtimeLag(analyse(runOfHistory(history)))).toStrictEqual(
+          worstLagByDefinition(history),
+        );
       },
     ),
     { numRuns: 500 },

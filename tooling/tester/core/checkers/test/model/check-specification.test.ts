@@ -236,7 +236,7 @@ describe("a mistake of the specification makes the verdict unknown, and is not a
     );
   });
 
-  test("an invariant that names a foreign operation is found", () => {
+  test("an invariant that names an operation outside the history is rejected", () => {
     const invariant = () => [{ message: "no", operations: [{ invokedAt: 99 }] }];
     expect(errorOf({ invariant }).message).toContain("not an operation of the history");
   });

@@ -6,7 +6,7 @@
  * - rw: the readers of a version precede the writer of a later version.
  */
 import { type Datum, keyword } from "@gossip-glomers/trace";
-import { isWrite, type MicroOperation, type Transaction } from "../transaction.ts";
+import type { MicroOperation, Transaction } from "../transaction.ts";
 import type { DependencyExplanation, ExplainDependency } from "./cycle-records.ts";
 import type { GraphBuilder } from "./graph/graph.ts";
 import { RW, relationNames, WR, WW } from "./graph/relation.ts";
@@ -77,16 +77,17 @@ function idsOf(transactions: readonly Transaction[]): readonly number[] {
 }
 
 /**
- * Explains a dependency by the earliest step of `to` that has one, and then by the earliest step of `from`.
+ * Returns a function that finds the two steps behind a dependency. If several pairs of steps qualify, it picks the
+ * earliest step of `to`, and breaks ties by the earliest step of `from`.
  *
  * @param versionOf returns the version read or written by a micro-operation
  */
 export function createExplainer(versionOf: (step: MicroOperation) => Version | undefined): ExplainDependency {
-  /** Maps each version that the transaction wrote, or else read, to the position of its first such step. */
-  function indexVersions({ steps }: Transaction, isWritten: boolean): ReadonlyMap<Version, number> {
+  /** Maps each version that the transaction read or wrote (see `kind`) to the position of its first such step. */
+  function indexVersions({ steps }: Transaction, kind: MicroOperation["kind"]): ReadonlyMap<Version, number> {
     const positions = new Map<Version, number>();
     for (const [position, step] of steps.entries()) {
-      const version = isWrite(step) === isWritten ? versionOf(step) : undefined;
+      const version = step.kind === kind ? versionOf(step) : undefined;
       if (version !== undefined && !positions.has(version)) positions.set(version, position);
     }
     return positions;
@@ -94,10 +95,11 @@ export function createExplainer(versionOf: (step: MicroOperation) => Version | u
 
   return (relation, from, to) => {
     const type = keyword(relationNames(relation).join());
-    const toPositions = indexVersions(to, relation !== WR);
+    const fromPositions = indexVersions(from, relation === RW ? "read" : "write");
+    const toPositions = indexVersions(to, relation === WR ? "read" : "write");
     let earliest: DependencyExplanation | undefined;
     let earliestPosition = to.steps.length;
-    for (const [fromVersion, fromPosition] of indexVersions(from, relation !== RW)) {
+    for (const [fromVersion, fromPosition] of fromPositions) {
       const { key, value, successors } = fromVersion;
       const fromStep = from.steps[fromPosition];
       for (const toVersion of relation === WR ? [fromVersion] : successors) {

@@ -95,6 +95,7 @@ export class DependencyGraph {
     const timeline = new Timeline(this.completed);
     const lastOfProcess = new Map<number, Transaction>();
 
+    // If transactions are split, rw edges end at the commit node. All other edges end at the start node.
     const addToStart: DependencyVisitor = (type, from) => {
       if (type !== "rw" || !isSplit) graph.addPredecessor(this.commitNode(from.transaction));
     };
@@ -122,6 +123,12 @@ export class DependencyGraph {
       graph.endNode();
     }
 
+    this.#addTimeNodes(graph, timeline, firstTimeNode);
+    return graph;
+  }
+
+  /** Adds a node for each point in time. Its predecessors are the previous point, and the commits since then. */
+  #addTimeNodes(graph: PredecessorLists, timeline: Timeline, firstTimeNode: number): void {
     let linkedCount = 0;
     for (const [point, completedCount] of timeline.completedCounts.entries()) {
       if (point > 0) graph.addPredecessor(firstTimeNode + point - 1);
@@ -131,7 +138,6 @@ export class DependencyGraph {
       linkedCount = completedCount;
       graph.endNode();
     }
-    return graph;
   }
 }
 

@@ -33,9 +33,9 @@ interface Nogood {
 /** @returns a refutation, or null if the guarantee holds. In that case, `candidate` is a valid execution. */
 export function searchVersionOrder(candidate: CandidateOrder): Refutation | null {
   const search = new VersionOrderSearch(candidate);
-  const pruned = candidate.sweep((version) => search.repair(version, false));
+  const pruned = candidate.sweep((version) => search.repair(version, "prune"));
   if (pruned !== null || !search.hasOpenChoices) return pruned;
-  return candidate.sweep((version) => search.repair(version, true));
+  return candidate.sweep((version) => search.repair(version, "guess"));
 }
 
 class VersionOrderSearch {
@@ -61,7 +61,7 @@ class VersionOrderSearch {
    *
    * The initial version cannot be swapped.
    */
-  repair(version: Version, mayGuess: boolean): Refutation | null {
+  repair(version: Version, phase: "prune" | "guess"): Refutation | null {
     const next = this.#candidate.versionAfter(version);
     if (next === undefined || this.#isSatisfied(version, next)) return null;
 
@@ -77,7 +77,7 @@ class VersionOrderSearch {
     }
     if (againstKeeping !== null) this.#infer(next, version, againstKeeping);
     else if (againstSwapping !== null) this.#infer(version, next, againstSwapping);
-    else if (mayGuess) this.#guess(version, next);
+    else if (phase === "guess") this.#guess(version, next);
     else this.hasOpenChoices = true;
     return null;
   }
