@@ -1,6 +1,7 @@
 /**
- * The library drops a late reply, and only logs that it did. The checkers parse that line to tell a slow node from
- * a stuck one (checkers/src/final-phase/asking-again.ts). The test is here because it needs both packages.
+ * The library drops a late reply, and only logs that it did. The checkers parse that line to tell a slow node
+ * from a stuck one (checkers/src/final-phase/asking-again.ts). The test is here because it needs both
+ * packages.
  */
 import { expect, test } from "vitest";
 import {

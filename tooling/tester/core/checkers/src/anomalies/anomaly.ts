@@ -2,8 +2,9 @@
  * Classifies what went wrong in a run, in terms that are the same for every workload. Every decision about a
  * failure uses these classes: whether it counts, whether a delay excuses it, and whether the run is repeated.
  *
- * A delay can make a reply or an update late or missing. It cannot cause a safety violation or invalid output.
- * A stack trace in a log proves nothing either way, because a correct node may log one after its own timeout.
+ * A delay can make a reply or an update late or missing. It cannot cause a safety violation or invalid
+ * output. A stack trace in a log proves nothing either way, because a correct node may log one after its own
+ * timeout.
  */
 import type { Nanoseconds } from "@gossip-glomers/trace";
 import type { AnomalyCheck } from "./checks.ts";
@@ -20,8 +21,8 @@ export const ANOMALY_KINDS = [
   "missing-update",
   "wrong-total",
   "no-final-answer",
-  // A race that the simulator detected. It ranks below the anomalies above, because it may be unrelated to them,
-  // and above the remaining anomalies, because it may have caused them.
+  // A race that the simulator detected. It ranks below the anomalies above, because it may be unrelated to
+  // them, and above the remaining anomalies, because it may have caused them.
   "data-race",
   "bad-output",
   // Requests of one type never get a reply, although the node replies to another type.
@@ -53,24 +54,25 @@ export interface Anomaly<Check extends AnomalyCheck = AnomalyCheck> {
 }
 
 /**
- * Whether the anomaly fails the run, and CPU load cannot have caused it. A lost write is no such proof, because
- * the clients may have given up on the polls that would have returned it.
+ * Whether the anomaly fails the run, and CPU load cannot have caused it. A lost write is no such proof,
+ * because the clients may have given up on the polls that would have returned it.
  */
 export function provesBug(anomaly: Anomaly): boolean {
   return isWrongAnswer(anomaly) || countsAs(anomaly, ["deadlock", "exit", "unanswered-type"]);
 }
 
 /**
- * Whether the anomaly proves a bug even if the node never got something that it waited for. A correct node may
- * then hang, refuse requests or exit, but it gives no wrong answer.
+ * Whether the anomaly proves a bug even if the node never got something that it waited for. A correct node
+ * may then hang, refuse requests or exit, but it gives no wrong answer.
  */
 export function isWrongAnswer(anomaly: Anomaly): boolean {
   return countsAs(anomaly, ["wrong-answer", "data-race", "bad-output"]);
 }
 
 /**
- * Whether a timeout inside a node can explain the anomaly. After a timeout, the node may exit or stop replying,
- * and never deliver its messages. But a timeout never excuses a deadlock, or a poll that skips a message.
+ * Whether a timeout inside a node can explain the anomaly. After a timeout, the node may exit or stop
+ * replying, and never deliver its messages. But a timeout never excuses a deadlock, or a poll that skips a
+ * message.
  */
 export function mayFollowTimeout(anomaly: Anomaly): boolean {
   return !isWrongAnswer(anomaly) && !countsAs(anomaly, ["deadlock", "lost-write"]);

@@ -1,9 +1,9 @@
 /**
- * Names the checks that can fail a run. An anomaly's kind says whether a delay may excuse it, and its check says
- * which requirement the nodes broke.
+ * Names the checks that can fail a run. An anomaly's kind says whether a delay may excuse it, and its check
+ * says which requirement the nodes broke.
  *
- * The `challenges` package states each check as a requirement in its task descriptions. One of its tests fails if
- * you add a check here without a matching requirement.
+ * The `challenges` package states each check as a requirement in its task descriptions. One of its tests
+ * fails if you add a check here without a matching requirement.
  */
 
 /** The checks that apply to every workload. */

@@ -1,6 +1,6 @@
 /**
- * Converts a workload checker's analysis to anomalies (anomaly.ts). The main distinction is between a wrong answer,
- * which always proves a bug, and a missing update, which a delay may explain.
+ * Converts a workload checker's analysis to anomalies (anomaly.ts). The main distinction is between a wrong
+ * answer, which always proves a bug, and a missing update, which a delay may explain.
  */
 
 import type { Operation } from "@gossip-glomers/trace";
@@ -29,8 +29,8 @@ const NOTHING_POLLED: LogAnomaly = { kind: "nothing-checked", check: "unseen-mes
 const UNDECIDED: Anomaly = { kind: "undecided", check: null };
 
 /**
- * Anomalies that are not listed here map to `phantom-message`. For example, a dependency cycle means that a poll
- * returned a message before it was sent.
+ * Anomalies that are not listed here map to `phantom-message`. For example, a dependency cycle means that a
+ * poll returned a message before it was sent.
  */
 const CHECKS_BY_LOG_ANOMALY: { readonly [name in LogAnomalyName]?: WorkloadCheck<"log"> } = {
   duplicate: "offset-conflict",
@@ -44,10 +44,15 @@ const CHECKS_BY_LOG_ANOMALY: { readonly [name in LogAnomalyName]?: WorkloadCheck
   "int-nonmonotonic-poll": "poll-order",
 };
 
-/** The anomalies of transactions that every isolation level forbids, because they need no second transaction. */
+/**
+ * The anomalies of transactions that every isolation level forbids, because they need no second transaction.
+ */
 const IMPOSSIBLE_READS: readonly string[] = ["garbage-read", "future-read", "internal"];
 
-/** We drop these from a run that was cut short. A missing update might still have arrived, or a read succeeded. */
+/**
+ * We drop these from a run that was cut short. A missing update might still have arrived, or a read
+ * succeeded.
+ */
 const KINDS_THAT_NEED_COMPLETE_RUN: readonly AnomalyKind[] = [
   "lost-write",
   "missing-update",
@@ -112,7 +117,10 @@ function classifyInvalid(analysis: WorkloadAnalysis): readonly Anomaly[] {
   }
 }
 
-/** Builds the anomaly for a checker that had too little data. It is tolerated, because the verdict is only unknown. */
+/**
+ * Builds the anomaly for a checker that had too little data. It is tolerated, because the verdict is only
+ * unknown.
+ */
 function toNothingChecked(check: AnomalyCheck): Anomaly {
   return { kind: "nothing-checked", check, isTolerated: true };
 }
@@ -155,8 +163,8 @@ function classifyCounter({
   isByDefinition,
 }: CounterAnalysis): CounterAnomaly[] {
   const wrongTotals = finalReads.filter(({ valid }) => valid === false);
-  // A node that retries after its own timeout may apply an add twice. So a delay can explain a total that stays
-  // too high, and the earlier reads of that total.
+  // A node that retries after its own timeout may apply an add twice. So a delay can explain a total that
+  // stays too high, and the earlier reads of that total.
   if (wrongTotals.some(({ read, sums }) => totalOf(read) > sums.highest)) return [WRONG_TOTAL];
   const wrong = isByDefinition ? impossible.map(({ read }) => toWrongAnswer("impossible-total", [read])) : [];
   return stale.length > 0 || wrongTotals.length > 0 ? [...wrong, WRONG_TOTAL] : wrong;

@@ -39,7 +39,9 @@ const CHECKS_BY_OMISSION: { readonly [kind in Omission["kind"]]: AnomalyCheck } 
   "lost-write": "unread-write",
 };
 
-/** These kinds always indicate a bug. If the run has failed for another reason, we no longer tolerate them. */
+/**
+ * These kinds always indicate a bug. If the run has failed for another reason, we no longer tolerate them.
+ */
 const CERTAIN_MISTAKES: readonly AnomalyKind[] = ["deadlock", "exit", "bad-output", "unanswered-type"];
 
 /**
@@ -124,7 +126,10 @@ function classifyMissingReplies(run: Run, verdict: RunVerdict): readonly Anomaly
   const { silences, skipped } = findMissingReplies(run, lateness, listWaitingRequests(run, verdict));
   const failingRequests = listFailingRequests(run, verdict);
 
-  /** Returns one anomaly for a group of unanswered requests, and a second if their handler seems to be missing. */
+  /**
+   * Returns one anomaly for a group of unanswered requests, and a second if their handler seems to be
+   * missing.
+   */
   function classify(check: CommonCheck, requests: readonly ClientRequest[]): readonly Anomaly[] {
     const [first] = requests;
     if (first === undefined) return [];
@@ -154,8 +159,8 @@ export function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<
 }
 
 /**
- * A run is invalid if a request type never succeeds. Returns the id of the first request of each such type. A missing
- * reply to one of these requests is a reason for the verdict. Any other missing reply is tolerated.
+ * A run is invalid if a request type never succeeds. Returns the id of the first request of each such type. A
+ * missing reply to one of these requests is a reason for the verdict. Any other missing reply is tolerated.
  */
 function listFailingRequests(run: Run, { parts }: RunVerdict): ReadonlySet<number> {
   const { valid, analysis } = parts.get("stats") ?? {};

@@ -19,7 +19,10 @@ export function findDisagreement<Read extends { readonly completion: Operation }
   return other === undefined ? null : [first, other];
 }
 
-/** Like `findDisagreement`, but reports two reads only if each began at least `patience` after its node first answered. */
+/**
+ * Like `findDisagreement`, but reports two reads only if each began at least `patience` after its node first
+ * answered.
+ */
 export function findLastingDisagreement(
   finalCalls: readonly NodeCall[],
   patience: Nanoseconds,

@@ -25,7 +25,8 @@ export const ASK_AGAIN = "ask-again";
 
 /**
  * Matches the line that `@gossip-glomers/protocol` logs when it drops a reply because the client has timed
- * out. The reply leaves no other trace. engine/test/dropped-reply.test.ts tests this against the real library.
+ * out. The reply leaves no other trace. engine/test/dropped-reply.test.ts tests this against the real
+ * library.
  */
 const WITHHELD_REPLY = /Dropped the reply to \S+ \(msg_id (?<msgId>\d+)\) from (?<client>\S+) after /;
 

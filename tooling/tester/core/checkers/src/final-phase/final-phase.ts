@@ -6,8 +6,9 @@
  * needs a deadline to detect them.
  *
  * Each client retries its request until it gets an acceptable reply. We call a request with its retries a
- * *question*, and the time limit for it the *patience*. A question that exceeds the patience is *open*, and fails
- * the node. The workload's checker separately decides whether the replies are consistent with the history.
+ * *question*, and the time limit for it the *patience*. A question that exceeds the patience is *open*, and
+ * fails the node. The workload's checker separately decides whether the replies are consistent with the
+ * history.
  */
 import {
   type Datum,
@@ -81,7 +82,10 @@ export interface FinalPhaseRules extends RefusalRules {
   isRegularFailure?(completion: Operation): boolean;
   /** Whether a node may answer a request with an error, such as a shard that does not own the key. */
   mayRefuse?(call: CompletedCall, finalCalls: readonly CompletedCall[], concurrency: number): boolean;
-  /** Whether Maelstrom's test sends the same final reads. If so, the message counts and latencies include them. */
+  /**
+   * Whether Maelstrom's test sends the same final reads. If so, the message counts and latencies include
+   * them.
+   */
   readonly asksMaelstromsReads?: boolean;
   /** Returns a function that checks a successful final-phase call for missing data. */
   inspectAnswers?(

@@ -1,13 +1,13 @@
 /**
- * Finds lost writes in txn-rw-register: a final read returns an old value that an acknowledged write should have
- * replaced.
+ * Finds lost writes in txn-rw-register: a final read returns an old value that an acknowledged write should
+ * have replaced.
  *
- * A weak consistency model lets either of two concurrent writes win, and writes on different nodes are concurrent
- * until they replicate. So we require a write to replace a value only if the writing node had already acknowledged
- * or returned that value. There are two cases:
+ * A weak consistency model lets either of two concurrent writes win, and writes on different nodes are
+ * concurrent until they replicate. So we require a write to replace a value only if the writing node had
+ * already acknowledged or returned that value. There are two cases:
  *
- * - The write belongs to the main phase. We check only the writing node's reads, because a retry may deliver the
- *   old value to another node after the write.
+ * - The write belongs to the main phase. We check only the writing node's reads, because a retry may deliver
+ *   the old value to another node after the write.
  * - The write belongs to the final phase. The cluster is idle by then, so we check the reads of every node.
  */
 import {
@@ -25,9 +25,9 @@ import { type Cluster, findClient, type LostWrite, listFinalCalls } from "./fina
 import { listSteps, type Step } from "./transaction-steps.ts";
 
 /**
- * We treat two writes as concurrent if they are closer together than this. Virtual time may stand still between two
- * requests, so even a node with a nanosecond clock can give both the same timestamp. The limit is far below 1 ms,
- * because a millisecond clock also has such ties in real time, and they are bugs.
+ * We treat two writes as concurrent if they are closer together than this. Virtual time may stand still
+ * between two requests, so even a node with a nanosecond clock can give both the same timestamp. The limit is
+ * far below 1 ms, because a millisecond clock also has such ties in real time, and they are bugs.
  */
 const MIN_WRITE_DISTANCE_NS: Nanoseconds = 1000;
 
@@ -53,7 +53,9 @@ export class MainWrites {
     return this.#listWrites(key).findLast(isAcknowledged)?.call;
   }
 
-  /** Checks whether the reading node acknowledged both the returned value and a newer write to the same key. */
+  /**
+   * Checks whether the reading node acknowledged both the returned value and a newer write to the same key.
+   */
   findLostOwnWrite(reader: CompletedCall, read: Step): LostWrite | undefined {
     const node = this.#findNode(reader);
     const isAcknowledgedByReader = (write: Write): boolean =>
@@ -67,7 +69,10 @@ export class MainWrites {
     return lost === undefined ? undefined : toLostWrite(lost, older, older.call);
   }
 
-  /** Checks whether a read returned a value that `overwrite`, a write of the final phase, should have replaced. */
+  /**
+   * Checks whether a read returned a value that `overwrite`, a write of the final phase, should have
+   * replaced.
+   */
   findLostOverwrite(read: Step, overwrite: Write): LostWrite | undefined {
     const older = this.#listSources(read).at(-1);
     if (older === undefined || !this.#isCertainlyNewer(overwrite, older)) return undefined;
@@ -86,8 +91,8 @@ export class MainWrites {
   }
 
   /**
-   * Whether the first write certainly comes after the second. Returns false if a clock fault overlaps the period
-   * between them, because a last-write-wins store may then prefer the older write.
+   * Whether the first write certainly comes after the second. Returns false if a clock fault overlaps the
+   * period between them, because a last-write-wins store may then prefer the older write.
    */
   #isCertainlyNewer({ call: newer }: Write, { call: older }: Write): boolean {
     if (newer.invocation.time - older.completion.time < MIN_WRITE_DISTANCE_NS) return false;
@@ -96,7 +101,10 @@ export class MainWrites {
     );
   }
 
-  /** Lists the writes of the value that a read returned. There may be several, because a script can repeat a value. */
+  /**
+   * Lists the writes of the value that a read returned. There may be several, because a script can repeat a
+   * value.
+   */
   #listSources(read: Step): readonly Write[] {
     return this.#listWrites(read.key).filter(({ value }) => isSameDatum(value, read.value));
   }

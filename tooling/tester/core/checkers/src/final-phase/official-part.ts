@@ -1,12 +1,12 @@
 /**
- * Selects the *official part* of a run: the part that Maelstrom's test also has. Message counts and latencies are
- * computed from it, so that they are comparable with Maelstrom's. The brackets show what it excludes:
+ * Selects the *official part* of a run: the part that Maelstrom's test also has. Message counts and latencies
+ * are computed from it, so that they are comparable with Maelstrom's. The brackets show what it excludes:
  *
  *     transactions   main phase, [recovery, final requests]
  *     kafka          main phase, recovery, [final requests], final polls, [final requests]
  *
- * The final phase marks its requests as `final`. The official part omits the periods in which clients send them, and
- * ends with the last unmarked client operation.
+ * The final phase marks its requests as `final`. The official part omits the periods in which clients send
+ * them, and ends with the last unmarked client operation.
  */
 import type { Nanoseconds, Operation, Run, TraceEvent } from "@gossip-glomers/trace";
 

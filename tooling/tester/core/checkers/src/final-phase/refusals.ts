@@ -1,7 +1,7 @@
 /**
- * Finds a request type that keeps getting errors at the end of the final phase. Once the network is healthy, each
- * node must serve every type within a time limit, `patience`. If the workload allows a single leader, one node is
- * enough, and the followers may refuse forever.
+ * Finds a request type that keeps getting errors at the end of the final phase. Once the network is healthy,
+ * each node must serve every type within a time limit, `patience`. If the workload allows a single leader,
+ * one node is enough, and the followers may refuse forever.
  */
 import { isExactRecord, type Nanoseconds, type Operation, wireJson } from "@gossip-glomers/trace";
 import type { CompletedCall } from "../run/completed-call.ts";

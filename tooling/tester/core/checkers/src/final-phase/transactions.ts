@@ -58,7 +58,10 @@ export function inspectFinalReads(
   };
 }
 
-/** Finds the keys on which nodes disagree before the final phase writes anything. Reports each key at most once. */
+/**
+ * Finds the keys on which nodes disagree before the final phase writes anything. Reports each key at most
+ * once.
+ */
 export function findDivergedKeys(history: readonly Operation[]): readonly Divergence[] {
   const firstReads = new Map<Identity, CompletedCall & Step>();
   const divergences = new Map<Identity, Divergence>();
@@ -82,8 +85,8 @@ export function findDivergedKeys(history: readonly Operation[]): readonly Diverg
 }
 
 /**
- * Lists the reads of the final phase's first stage. Keeps only the last successful attempt at each, because an
- * earlier attempt may have preceded replication.
+ * Lists the reads of the final phase's first stage. Keeps only the last successful attempt at each, because
+ * an earlier attempt may have preceded replication.
  */
 function listFirstReads(history: readonly Operation[]): Iterable<CompletedCall> {
   const reads = new Map<string, CompletedCall>();

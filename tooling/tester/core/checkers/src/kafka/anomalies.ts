@@ -44,8 +44,8 @@ export function findAnomalies(analysis: LogAnalysis): CasesByType {
 /**
  * Returns the anomaly types that a correct system can also produce, like Jepsen's `allowed-error-types`.
  *
- * Kafka does not isolate writes, so the sends of transactions interleave. And if consumers subscribe, a key may
- * move to another consumer and back between two polls, which a history does not record.
+ * Kafka does not isolate writes, so the sends of transactions interleave. And if consumers subscribe, a key
+ * may move to another consumer and back between two polls, which a history does not record.
  */
 export function listAllowedTypes({ history }: LogAnalysis): ReadonlySet<LogAnomalyName> {
   const hasSubscribers = history.some(({ f }) => f === "subscribe");

@@ -1,10 +1,10 @@
 /**
  * `poll-skips-first`: a reply to a poll starts past an acknowledged message. For example, the poll asks for
- * offset 3 and the reply starts at 4, although message 3 was acknowledged before. The client moves on, and never
- * gets that message.
+ * offset 3 and the reply starts at 4, although message 3 was acknowledged before. The client moves on, and
+ * never gets that message.
  *
- * Jepsen detects a skip only between two messages that a client received. A history does not record the requested
- * offsets, so this needs the run's messages.
+ * Jepsen detects a skip only between two messages that a client received. A history does not record the
+ * requested offsets, so this needs the run's messages.
  */
 import {
   bodyField,
@@ -49,7 +49,9 @@ export function findSkippedStarts(log: LogAnalysis): readonly LogCase[] {
   return cases;
 }
 
-/** Finds a message from offset `from` up to but excluding `to`, that was acknowledged before `poll` was sent. */
+/**
+ * Finds a message from offset `from` up to but excluding `to`, that was acknowledged before `poll` was sent.
+ */
 function findAcknowledgedValue(
   { orders, writerOf }: LogAnalysis,
   key: string,

@@ -1,4 +1,6 @@
-/** A register's indeterminate (`:info`) operations, grouped by effect and indexed by the value they expect. */
+/**
+ * A register's indeterminate (`:info`) operations, grouped by effect and indexed by the value they expect.
+ */
 import { type Entry, NONE } from "./entries.ts";
 import { type Usage, UsageCounts } from "./usage-counts.ts";
 

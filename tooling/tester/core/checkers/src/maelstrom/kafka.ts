@@ -56,7 +56,8 @@ export interface KafkaAnalysis {
  * Judges the sends and polls of a history. If the run recorded network messages, also judges the committed
  * offsets.
  *
- * @returns the fields of `buildKafkaResult`. Maelstrom's verdict adds `error` if Maelstrom's analysis would throw.
+ * @returns the fields of `buildKafkaResult`. Maelstrom's verdict adds `error` if Maelstrom's analysis would
+ * throw.
  * @throws {MalformedOperationError} if a send or a poll is malformed
  */
 export function checkKafka(

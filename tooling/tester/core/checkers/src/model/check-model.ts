@@ -137,7 +137,9 @@ function takeTurn(task: Task): SearchStatus {
   return hasFoundOrder ? "reached-goal" : status;
 }
 
-/** If the search is still inside the forced prefix, restarts it at the end of that prefix, and returns true. */
+/**
+ * If the search is still inside the forced prefix, restarts it at the end of that prefix, and returns true.
+ */
 function restartAfterPrefix(task: Task): boolean {
   const { model, partition, search } = task;
   const { count, state } = skipForcedPrefix(model, partition.entries);

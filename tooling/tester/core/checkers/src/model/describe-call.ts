@@ -54,7 +54,9 @@ export function describeTransition(transition: Transition<unknown, unknown>): De
   return { type: "ok", output: output === "" ? null : output };
 }
 
-/** Prints `{a: 1, b: 2}` as `a: 1, b: 2`, and a parsed `{a: 1}` as `1`. Any other value is printed as it is. */
+/**
+ * Prints `{a: 1, b: 2}` as `a: 1, b: 2`, and a parsed `{a: 1}` as `1`. Any other value is printed as it is.
+ */
 function printFields(value: unknown, isParsed: boolean): string {
   if (!isPlainObject(value)) return printValue(value);
   const names = Object.keys(value);

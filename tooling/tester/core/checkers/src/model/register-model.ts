@@ -96,8 +96,8 @@ function summarizeBefore(start: number, entries: readonly RegisterEntry[]): read
   const [first] = updates;
   if (first === undefined) return recent;
   const values = new Set(updates.map(({ op }) => op.input.value ?? op.input.to ?? null));
-  // History positions are integers. Use two fractional positions just before `start`, so that the summary ends
-  // before the running updates begin, and those begin before any recent operation.
+  // History positions are integers. Use two fractional positions just before `start`, so that the summary
+  // ends before the running updates begin, and those begin before any recent operation.
   const summaryEnd = start - 0.5;
   const runningStart = start - 0.25;
   const summary: ModelEntry = {

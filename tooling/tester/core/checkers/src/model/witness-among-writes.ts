@@ -1,10 +1,12 @@
 /**
- * Finds a witness (a few operations that contradict each other) in a register history with many concurrent writes.
+ * Finds a witness (a few operations that contradict each other) in a register history with many concurrent
+ * writes.
  *
- * witness.ts runs out of steps on such a history, because it makes every other operation optional, and each optional
- * operation doubles the number of states. Here we turn every other update into an indeterminate write instead. The
- * register search tries such a write only if a read needs its value, which is much cheaper. The conversion allows
- * more orders than the real history does, so this method succeeds mainly if the written values are unique.
+ * witness.ts runs out of steps on such a history, because it makes every other operation optional, and each
+ * optional operation doubles the number of states. Here we turn every other update into an indeterminate
+ * write instead. The register search tries such a write only if a read needs its value, which is much
+ * cheaper. The conversion allows more orders than the real history does, so this method succeeds mainly if
+ * the written values are unique.
  */
 import { identityOf } from "../datum/identity.ts";
 import type { RegisterOp } from "../linearizability/register-op.ts";

@@ -93,7 +93,10 @@ export function findMissingReplies(
   return { silences: silences.filter(hasStopped), skipped };
 }
 
-/** Whether an operation may have had no reply. If none may, skip `findMissingReplies`, which indexes the trace. */
+/**
+ * Whether an operation may have had no reply. If none may, skip `findMissingReplies`, which indexes the
+ * trace.
+ */
 export function mayLackReply(run: Run, op: Operation): boolean {
   // Skip injected faults and Kafka client crashes. They also have the type `info`, but they send no request.
   if (op.process === "nemesis" || op.f === "crash") return false;

@@ -1,6 +1,6 @@
 /**
- * Checks for bugs that a node survives, and that Maelstrom therefore overlooks: a reply that no client can use,
- * a failed assertion, and a data race that Go's detector has logged.
+ * Checks for bugs that a node survives, and that Maelstrom therefore overlooks: a reply that no client can
+ * use, a failed assertion, and a data race that Go's detector has logged.
  */
 import {
   bodyField,
@@ -19,7 +19,9 @@ import {
 } from "@gossip-glomers/trace";
 import { selectVerdict, type Verdict } from "../verdict.ts";
 
-/** An `unheard-answer` is a reply that its client could not match with the request, so the request timed out. */
+/**
+ * An `unheard-answer` is a reply that its client could not match with the request, so the request timed out.
+ */
 type Mistake =
   "malformed-reply" | "unreadable-error" | "unheard-answer" | "failed-assertion" | "logged-data-race";
 
@@ -81,8 +83,9 @@ function hasIllegalCode(reply: SendEvent | undefined): boolean {
 }
 
 /**
- * Whether an unmatched reply was certainly meant for `request`, and so is malformed. While a request times out, a
- * correct node may still send a second reply to an earlier request, or reply to a peer that should relay the reply.
+ * Whether an unmatched reply was certainly meant for `request`, and so is malformed. While a request times
+ * out, a correct node may still send a second reply to an earlier request, or reply to a peer that should
+ * relay the reply.
  */
 function isCertainlyWrong({ request, reply, msgId }: UnmatchedReply): boolean {
   const inReplyTo = bodyField(reply, "in_reply_to");

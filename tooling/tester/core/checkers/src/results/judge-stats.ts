@@ -1,7 +1,7 @@
 /**
- * Computes the `stats` part, which requires each function (`:f`) to succeed at least once. A correct node may never
- * get that chance, so our verdict counts some failures as successes, and is unknown if a function succeeds only in
- * the final phase.
+ * Computes the `stats` part, which requires each function (`:f`) to succeed at least once. A correct node may
+ * never get that chance, so our verdict counts some failures as successes, and is unknown if a function
+ * succeeds only in the final phase.
  */
 import type { Operation, Run } from "@gossip-glomers/trace";
 import { isAskedAgain } from "../final-phase/asking-again.ts";
@@ -37,8 +37,8 @@ export function judgeStats(run: Run, wholeRun: Run, options: StatsOptions): Part
   const maelstrom = countSuccesses(run, options, (op) => isAnswerOrExempt(op) && !brokenFunctions.has(op.f));
   if (maelstrom.valid === true && isRefusal === undefined) return maelstrom;
   let definition = countSuccesses(run, options, (op) => isExpectedFailure(op) && !brokenFunctions.has(op.f));
-  // A short run, or one with a long fault, may give a correct node no chance before the final phase. A success
-  // in that phase is no pass either, because the phase has no faults and little latency.
+  // A short run, or one with a long fault, may give a correct node no chance before the final phase. A
+  // success in that phase is no pass either, because the phase has no faults and little latency.
   if (options.isOfficialTest !== true && succeedsOnlyInFinalPhase(definition, wholeRun, options)) {
     definition = {
       ...definition,
@@ -56,8 +56,8 @@ function countSuccesses(
 ): PartVerdict {
   const stats = runChecker(() => checkStats(run, countsAsSuccess));
   if (origin !== "bare history") return stats;
-  // In Maelstrom's workloads, every function should succeed at least once. A bare history makes no such promise,
-  // but it proves nothing unless some operation succeeded.
+  // In Maelstrom's workloads, every function should succeed at least once. A bare history makes no such
+  // promise, but it proves nothing unless some operation succeeded.
   const hasSuccess = run.history.some(
     (op) => op.process !== "nemesis" && (op.type === "ok" || countsAsSuccess(op)),
   );

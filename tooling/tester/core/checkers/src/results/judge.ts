@@ -27,8 +27,8 @@ export interface JudgeOptions extends StatsOptions {
   /** The value of `--availability`. */
   readonly availability: RequiredAvailability;
   /**
-   * The script lines and the kinds of random fault that never fired. If there are any, the run cannot be valid,
-   * because the requested test did not take place.
+   * The script lines and the kinds of random fault that never fired. If there are any, the run cannot be
+   * valid, because the requested test did not take place.
    */
   readonly unfired?: readonly string[];
   /** Set if the run had a final phase. */
@@ -48,11 +48,16 @@ export interface RunVerdict {
    * Lazy, because extra tests, sweeps and the shrinker do not need it.
    */
   readonly countServerBytes: () => number | null;
-  /** The message counts and latencies cover the run up to this time. Undefined if they cover the whole run. */
+  /**
+   * The message counts and latencies cover the run up to this time. Undefined if they cover the whole run.
+   */
   readonly figuresEnd?: Nanoseconds | undefined;
 }
 
-/** The slices of a run that the checkers examine. The final phase is our addition, so some checkers exclude it. */
+/**
+ * The slices of a run that the checkers examine. The final phase is our addition, so some checkers exclude
+ * it.
+ */
 interface RunSlices {
   /** The run without the retries at the end of the final phase (asking-again.ts). */
   readonly run: Run;
@@ -105,8 +110,8 @@ export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptio
   if (mistakes !== null) parts.set("mistakes", mistakes);
   const { unfired = [] } = options;
   if (unfired.length > 0) parts.set("faults", { valid: "unknown", result: { unfired }, analysis: null });
-  // In another tool's run, node faults are only warnings. Maelstrom stopped reading from the faulty node during
-  // the run, so the history already shows the consequences.
+  // In another tool's run, node faults are only warnings. Maelstrom stopped reading from the faulty node
+  // during the run, so the history already shows the consequences.
   const faultOptions = { ...options, maelstromCompat: maelstromCompat || origin !== "glomers" };
   const nodeFaults = runChecker(() => checkNodeFaults(wholeRun, faultOptions, official?.end));
 

@@ -37,8 +37,8 @@ export function checkStats(run: Run, isAnswer?: (completion: Operation) => boole
     if (type === "ok" || isAnswer?.(operation) === true) succeeded.add(f);
   }
   const sorted = [...byFunction].sort(([a], [b]) => (a < b ? -1 : 1));
-  // A workload file may define a real request named `crash`. Unlike kafka's operation, it fails with an error. List it
-  // in `neverOk`, so that it gets a warning, although it does not make the run invalid.
+  // A workload file may define a real request named `crash`. Unlike kafka's operation, it fails with an
+  // error. List it in `neverOk`, so that it gets a warning, although it does not make the run invalid.
   const neverOk = sorted.filter(
     ([f, { first }]) => !succeeded.has(f) && (!EXEMPT_FUNCTIONS.has(f) || first?.error !== undefined),
   );

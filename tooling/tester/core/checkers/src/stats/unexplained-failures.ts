@@ -1,10 +1,10 @@
 /**
  * Finds the request types whose handlers seem to be broken.
  *
- * `stats` requires each type to succeed once. A correct store may reject every cas in a short run, so we let a
- * rejection such as "key does not exist" count as that success. But a broken handler may also reject a missing key,
- * and fail on every other request. So rejections count only if all other failures of the type have an outside
- * cause, such as a fault or a conflict.
+ * `stats` requires each type to succeed once. A correct store may reject every cas in a short run, so we let
+ * a rejection such as "key does not exist" count as that success. But a broken handler may also reject a
+ * missing key, and fail on every other request. So rejections count only if all other failures of the type
+ * have an outside cause, such as a fault or a conflict.
  */
 import {
   type Call,
@@ -40,7 +40,8 @@ export function findBrokenFunctions(
     if (isExpected(completion) || readErrorName(completion) === "interrupted") continue;
     const nodeSuccesses = successesByNode.get(getNode(run, completion)) ?? [];
     if (mayBeUnavailable(run, invocation, completion, nodeSuccesses)) continue;
-    // The other request need not succeed: a refused cas holds a lock too, and two requests may abort each other.
+    // The other request need not succeed: a refused cas holds a lock too, and two requests may abort each
+    // other.
     const mayHaveLostConflict = CONFLICT_ERRORS.has(readErrorName(completion)) && concurrent.has(invocation);
     if (!mayHaveLostConflict) broken.add(invocation.f);
   }
@@ -66,7 +67,9 @@ function mayBeUnavailable(run: Run, start: Operation, end: Operation, successes:
   return listFaults(run).some(({ from, to }) => from <= end.time && served.invocation.time <= to);
 }
 
-/** Returns the invocations of the calls that overlap another call. Expects calls in the order of invocation. */
+/**
+ * Returns the invocations of the calls that overlap another call. Expects calls in the order of invocation.
+ */
 function findConcurrentInvocations(calls: readonly Call[]): ReadonlySet<Operation> {
   const concurrent = new Set<Operation>();
   let latestEnd = -1;

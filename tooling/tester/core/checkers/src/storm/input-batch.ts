@@ -1,9 +1,9 @@
 /**
  * Decides which incoming message caused a node's request, for hop-counter.ts.
  *
- * That is easy if the node has just received a single message. But several messages may arrive at the same instant,
- * and the node may read them all before it sends anything. We then compare the new request's fields with those of the
- * incoming messages, to tell a forwarded request from a retry.
+ * That is easy if the node has just received a single message. But several messages may arrive at the same
+ * instant, and the node may read them all before it sends anything. We then compare the new request's fields
+ * with those of the incoming messages, to tell a forwarded request from a retry.
  */
 import {
   bodyField,

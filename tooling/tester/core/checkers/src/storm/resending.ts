@@ -13,7 +13,9 @@ export function hasResendingStorm(run: Run): boolean {
   return findIgnoredAcknowledgements(run, repetition) !== undefined;
 }
 
-/** Returns the type and number of the acknowledgements that arrived before the last copy, if there were many. */
+/**
+ * Returns the type and number of the acknowledgements that arrived before the last copy, if there were many.
+ */
 export function findIgnoredAcknowledgements(
   run: Run,
   repetition: Repetition,

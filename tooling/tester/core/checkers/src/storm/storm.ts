@@ -1,6 +1,6 @@
 /**
- * Detects a message storm in a finished run. A storm does not make the run invalid. However, the engine may stop
- * the run because of it, and a stopped run fails a challenge.
+ * Detects a message storm in a finished run. A storm does not make the run invalid. However, the engine may
+ * stop the run because of it, and a stopped run fails a challenge.
  *
  * Replies to clients may still be right, so Maelstrom does not object. But queues grow until clients time
  * out, and then every other symptom points at the wrong place.
@@ -125,8 +125,8 @@ function detectStorm(run: Run): Storm | null {
   const replyChain = findReplyChain(run, finalTraffic);
   const isStorm = replyChain !== null || isExcessive(run, volume, repetition);
 
-  // Look for a forwarding loop only in a storm or in fast traffic. On a slow network, periodic gossip can look
-  // like a loop if its interval equals the latency.
+  // Look for a forwarding loop only in a storm or in fast traffic. On a slow network, periodic gossip can
+  // look like a loop if its interval equals the latency.
   const isLoopKnown = repetition !== null && isCirculating(repetition);
   const mayLoop = !isLoopKnown && finalTraffic.length >= MIN_REPEATS && (isStorm || isFast(run, traffic));
   const loop = mayLoop ? findForwardingLoop(run, finalTraffic) : null;
@@ -190,8 +190,8 @@ function circulatesNeedlessly(
 }
 
 /**
- * Clears `comesBack` unless receiving a copy is what triggers each send. A sender also keeps receiving copies if two
- * nodes each resend a value on a timer, but that is not a forwarding loop.
+ * Clears `comesBack` unless receiving a copy is what triggers each send. A sender also keeps receiving copies
+ * if two nodes each resend a value on a timer, but that is not a forwarding loop.
  */
 export function requireProofOfLoop(run: Run, repetition: Repetition): Repetition {
   if (!repetition.comesBack) return repetition;
@@ -205,8 +205,8 @@ export function requireProofOfLoop(run: Run, repetition: Repetition): Repetition
 }
 
 /**
- * Whether the copies are too frequent for a timer to have sent them. We need this test in real time, where a busy node
- * reacts too irregularly for the other tests.
+ * Whether the copies are too frequent for a timer to have sent them. We need this test in real time, where a
+ * busy node reacts too irregularly for the other tests.
  */
 function outpacesTimers({ first, copies }: Repetition): boolean {
   const duration = (copies.at(-1) ?? first).at - first.at;
@@ -265,8 +265,9 @@ function hasContent(run: Run, request: SendEvent): boolean {
 }
 
 /**
- * Whether each copy follows the reply to the previous one. Nodes that poll each other send equal requests, but
- * forward nothing. If an equal request arrives in between, it may be the trigger, unless it has no content.
+ * Whether each copy follows the reply to the previous one. Nodes that poll each other send equal requests,
+ * but forward nothing. If an equal request arrives in between, it may be the trigger, unless it has no
+ * content.
  */
 function arePolls(
   run: Run,

@@ -8,7 +8,9 @@ export function withoutRemovedFlags(args: readonly string[]): readonly string[] 
   return args.filter((word, index) => index >= ownCount || !REMOVED_FLAGS.includes(word));
 }
 
-/** The final phase used to be off by default. Returns the flag that keeps it off for arguments from that time. */
+/**
+ * The final phase used to be off by default. Returns the flag that keeps it off for arguments from that time.
+ */
 export function listFormerFinalPhase(args: readonly string[]): readonly string[] {
   const isDecided = listOwnArguments(args).some((word) => /^--(final-phase|maelstrom-compat)$/.test(word));
   return isDecided ? [] : ["--no-final-phase"];

@@ -1,7 +1,7 @@
 /**
- * Finds options that have no effect on a test. If glomers added the option, that is an error, because the test that
- * the user asked for would not take place. If the option is Maelstrom's, we only print a note, because Maelstrom's
- * command lines must work here too.
+ * Finds options that have no effect on a test. If glomers added the option, that is an error, because the
+ * test that the user asked for would not take place. If the option is Maelstrom's, we only print a note,
+ * because Maelstrom's command lines must work here too.
  */
 import { BRIEF_FAULT_KINDS } from "@gossip-glomers/simulator/vocabulary";
 import { affectsNoLink, findUnknownNodes, formatFault } from "../script/notation.ts";
@@ -51,7 +51,9 @@ export function noteOtherWorkloadsOptions(
   return notes;
 }
 
-/** Returns a note for each of Maelstrom's options that another overrides, or that depends on a missing one. */
+/**
+ * Returns a note for each of Maelstrom's options that another overrides, or that depends on a missing one.
+ */
 export function noteUnusedOptions(
   options: TestOptions,
   isGiven: (flag: string) => boolean,

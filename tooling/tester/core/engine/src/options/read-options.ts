@@ -154,7 +154,9 @@ export function hasFinalPhaseByDefault({
   return !maelstromCompat && (rate > 0 || hasOperations(script));
 }
 
-/** Whether the run's command sets `--recovery`. If so, a run in virtual time never ends the recovery early. */
+/**
+ * Whether the run's command sets `--recovery`. If so, a run in virtual time never ends the recovery early.
+ */
 export function hasFixedRecovery({ isRecoveryGiven, recoverySeconds }: TestOptions): boolean {
   return isRecoveryGiven || String(recoverySeconds) !== runOptions.recoverySeconds.fallback;
 }

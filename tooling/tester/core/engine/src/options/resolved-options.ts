@@ -37,13 +37,13 @@ export interface TestOptions
   /** Set only in the shrinker's intermediate runs. It has no flag, so no command can repeat such a run. */
   readonly pinnedNetwork?: PinnedNetwork;
   /**
-   * Shortens the recovery and the final reads, and leaves the main phase unchanged. A correct node may fail such
-   * a run, and no command can repeat it. A sweep sets this to screen its seeds.
+   * Shortens the recovery and the final reads, and leaves the main phase unchanged. A correct node may fail
+   * such a run, and no command can repeat it. A sweep sets this to screen its seeds.
    */
   readonly hasShortEnding?: boolean;
   /**
-   * Whether a sweep or `simulate` drew the random faults. Only some of their runs get each fault, so a run need
-   * not inject all that it drew.
+   * Whether a sweep or `simulate` drew the random faults. Only some of their runs get each fault, so a run
+   * need not inject all that it drew.
    */
   readonly hasDrawnFaults?: boolean;
   /** False if the latency is only a default, which `withDefaultLatency` may replace. */

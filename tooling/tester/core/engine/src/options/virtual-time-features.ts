@@ -1,6 +1,6 @@
 /**
- * The features that need virtual time. A process uses the machine's real disk and clock, and cannot be stopped at an
- * exact point in a handler.
+ * The features that need virtual time. A process uses the machine's real disk and clock, and cannot be
+ * stopped at an exact point in a handler.
  */
 import { OptionError } from "./option.ts";
 import type { TestOptions } from "./resolved-options.ts";
@@ -9,7 +9,10 @@ type FaultOptions = Pick<TestOptions, "faults" | "aim" | "movingCut" | "briefFau
 
 const POWER_LOSS = "The fault power-loss";
 
-/** Names the first feature of a test that needs virtual time, or returns null if the test can run in real time. */
+/**
+ * Names the first feature of a test that needs virtual time, or returns null if the test can run in real
+ * time.
+ */
 export function findVirtualTimeFeature({
   faults,
   aim,

@@ -1,7 +1,7 @@
 /**
- * Decides where one burst of messages ends and the next begins, in virtual time. At zero latency, a burst happens
- * at one instant. On a fast network, its messages are at most one hop apart. Gaps that the simulator itself
- * creates, through jitter or by preempting a thread, do not end a burst.
+ * Decides where one burst of messages ends and the next begins, in virtual time. At zero latency, a burst
+ * happens at one instant. On a fast network, its messages are at most one hop apart. Gaps that the simulator
+ * itself creates, through jitter or by preempting a thread, do not end a burst.
  */
 import type { SimulationConfig } from "@gossip-glomers/simulator";
 import { type Nanoseconds, NS_PER_MS, type SendEvent } from "@gossip-glomers/trace";
@@ -12,8 +12,8 @@ import { isReply } from "./message-bodies.ts";
 export const HOP_NS: Nanoseconds = DEFAULT_HOP_MS * NS_PER_MS;
 
 /**
- * `--jitter` spreads the messages of one instant over about this long. Limiting the duration, and not the gaps,
- * keeps the periodic gossip of staggered nodes from forming one endless burst.
+ * `--jitter` spreads the messages of one instant over about this long. Limiting the duration, and not the
+ * gaps, keeps the periodic gossip of staggered nodes from forming one endless burst.
  */
 const JITTERED_INSTANT_NS: Nanoseconds = 5e6;
 
@@ -37,8 +37,8 @@ export class BurstBoundaries {
     if (this.#hasJitter && message.at - start <= JITTERED_INSTANT_NS) return false;
     const gap = message.at - lastSentAt;
     if (gap <= this.#maxGap) return false;
-    // A reply may always follow a gap of up to one hop. This applies even at zero latency, because round trips
-    // start to take time once a node has waited long.
+    // A reply may always follow a gap of up to one hop. This applies even at zero latency, because round
+    // trips start to take time once a node has waited long.
     if (gap <= HOP_NS && isReply(message)) return false;
     return !this.#followsPreemption(message, lastSentAt);
   }

@@ -1,4 +1,7 @@
-/** The state of the current *burst*: a series of messages without a pause. storm-limit.ts updates and limits it. */
+/**
+ * The state of the current *burst*: a series of messages without a pause. storm-limit.ts updates and limits
+ * it.
+ */
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/trace";
 
 /**

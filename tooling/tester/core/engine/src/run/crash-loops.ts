@@ -9,8 +9,8 @@
  * Instead, we delay the errors with exponential backoff, and count the messages saved as if they had been
  * sent.
  *
- * That count is right only if the loops would have kept retrying. To find out, one loop, the *probe*, is exempt from
- * the backoff. If the probe gives up, the backoff ends and the count is discarded.
+ * That count is right only if the loops would have kept retrying. To find out, one loop, the *probe*, is
+ * exempt from the backoff. If the probe gives up, the backoff ends and the count is discarded.
  */
 
 import type { SimulationConfig } from "@gossip-glomers/simulator";

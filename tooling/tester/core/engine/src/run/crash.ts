@@ -49,7 +49,8 @@ export function concludeCrash(
   const crash = toCrash(stop, run, wallClockDay);
   const { reason, briefReason = reason, ...cause } = crash;
   if (cause.hasSetupFailed !== true) {
-    // The watchdog cannot read the logs, so add their errors here. A failed setup's reason already quotes them.
+    // The watchdog cannot read the logs, so add their errors here. A failed setup's reason already quotes
+    // them.
     const completed = { ...cause, briefReason: addLoggedErrors(briefReason, run) };
     return createCrashedOutcome(events, addLoggedErrors(reason, run), completed);
   }
@@ -67,8 +68,8 @@ function toCrash(stop: CrashStop | OverBudget, run: Run, wallClockDay: string | 
 }
 
 /**
- * The report recommends `--bin` for a run that needs real time. If `--bin` would reject one of the test's options,
- * this adds a caveat that names the option.
+ * The report recommends `--bin` for a run that needs real time. If `--bin` would reject one of the test's
+ * options, this adds a caveat that names the option.
  */
 export function qualifyRealTimeAdvice(outcome: RunOutcome, options: TestOptions): RunOutcome {
   if (outcome.kind !== "crashed" || outcome.realTimeNeed === undefined) return outcome;

@@ -4,8 +4,8 @@ import type { TraceEvent } from "@gossip-glomers/trace";
 const INTERRUPTING_SIGNALS: readonly string[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 
 /**
- * Drops the node exits that an interruption caused, so that they are not reported as crashes. A terminal signals
- * our whole process group, and a node belongs to that group for a moment while it starts.
+ * Drops the node exits that an interruption caused, so that they are not reported as crashes. A terminal
+ * signals our whole process group, and a node belongs to that group for a moment while it starts.
  */
 export function dropInterruptedExits(events: readonly TraceEvent[]): readonly TraceEvent[] {
   return events.filter((event) => !isExitOnInterruption(event));

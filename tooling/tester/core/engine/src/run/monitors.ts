@@ -7,7 +7,10 @@ import { BudgetMeter, type SimulationBudget } from "./simulation-budget.ts";
 import type { RunConfig } from "./simulation-config.ts";
 import { StormLimit } from "./storm-limit.ts";
 
-/** Returns the events so far. This may be slow, so it is called only to explain a crash or to look for a storm. */
+/**
+ * Returns the events so far. This may be slow, so it is called only to explain a crash or to look for a
+ * storm.
+ */
 export type ListEvents = () => readonly TraceEvent[];
 
 /** Passes each event to all of a run's monitors, and stops the run as soon as any of them does. */

@@ -16,7 +16,9 @@ import type { Status } from "./status.ts";
 
 export type RunOutcome = JudgedOutcome<RunResult> | CrashedOutcome;
 
-/** These two types omit the findings. Code that decides a verdict or a retry uses them, so it cannot read one. */
+/**
+ * These two types omit the findings. Code that decides a verdict or a retry uses them, so it cannot read one.
+ */
 export type UnexplainedOutcome = JudgedOutcome<UnexplainedResult> | CrashedOutcome;
 export type UnexplainedResult = Omit<RunResult, "findings">;
 
@@ -129,9 +131,13 @@ export interface JudgedRun
   readonly partId?: string | null;
   /** The challenge part that did not pass because of this run. */
   readonly part?: StoredPart | null;
-  /** Set if these results replace the stored ones, for example because the run was checked with other options. */
+  /**
+   * Set if these results replace the stored ones, for example because the run was checked with other options.
+   */
   readonly isRejudged?: true;
-  /** Says which settings were assumed for a stored run that does not record them. Omitted if there are none. */
+  /**
+   * Says which settings were assumed for a stored run that does not record them. Omitted if there are none.
+   */
   readonly assumed?: readonly Phrase[];
   /** Set if Maelstrom stored the history. `valid` is null if it stored no results. */
   readonly maelstrom?: { readonly valid: Validity | null; readonly failedAnalysis: readonly Phrase[] };

@@ -122,8 +122,8 @@ export class BudgetMeter {
   }
 
   /**
-   * Projects how many more messages the run would send in real time, if the last full second's rate continued.
-   * Returns null if that rate would not exceed the budget, so that the run stays in virtual time.
+   * Projects how many more messages the run would send in real time, if the last full second's rate
+   * continued. Returns null if that rate would not exceed the budget, so that the run stays in virtual time.
    */
   projectRealTimeMessages(at: Nanoseconds): number | null {
     const { timeLimitSeconds, recoverySeconds, maxMessages } = this.#length;

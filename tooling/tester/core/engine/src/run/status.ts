@@ -1,4 +1,6 @@
-/** Decides how a run has ended. Exit codes, JSON, JUnit and the text of reports all derive from its status. */
+/**
+ * Decides how a run has ended. Exit codes, JSON, JUnit and the text of reports all derive from its status.
+ */
 
 import type { Validity } from "@gossip-glomers/checkers";
 import { type DatumRecord, isRecord, keyword, type Run } from "@gossip-glomers/trace";

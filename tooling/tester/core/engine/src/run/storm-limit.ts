@@ -3,20 +3,20 @@
  * user's interrupt, so that the report shows the circulating message.
  *
  * In virtual time, messages that trigger each other form a *burst*: a series of messages without a pause
- * (burst-boundaries.ts). The run is stopped once a burst contains too many repeated messages (burst.ts). A request
- * that is forwarded in a loop counts as a repeat, even if each hop changes its fields (loop-tracker.ts). Such an
- * exchange may be making progress, so it gets more time to end.
+ * (burst-boundaries.ts). The run is stopped once a burst contains too many repeated messages (burst.ts). A
+ * request that is forwarded in a loop counts as a repeat, even if each hop changes its fields
+ * (loop-tracker.ts). Such an exchange may be making progress, so it gets more time to end.
  *
  * Some repeats need different handling:
  *
  * - A correct node may repeat a request while it waits for a lock. polls.ts recognises such polling.
  * - A node may retry a request whose handler always throws. crash-loops.ts handles that.
  * - A node that resends on a timer pauses between copies, so it forms no burst. See `limitResending`.
- * - A dropped message triggers nothing, so it is never part of a burst. Otherwise, the retries that pile up during
- *   a partition could look like one.
+ * - A dropped message triggers nothing, so it is never part of a burst. Otherwise, the retries that pile up
+ *   during a partition could look like one.
  *
- * Real time always has pauses, so there we use circulation-experiment.ts instead of bursts. We also limit the total
- * traffic in real time, because the trace would fill the memory.
+ * Real time always has pauses, so there we use circulation-experiment.ts instead of bursts. We also limit the
+ * total traffic in real time, because the trace would fill the memory.
  */
 
 import type { SimulationConfig } from "@gossip-glomers/simulator";
@@ -67,8 +67,8 @@ const MAX_INSTANT_POLLS_PER_NODE = 4_000;
 
 /**
  * A loop whose bodies keep changing is stopped only once its burst has this size. Correct nodes may take
- * hundreds of turns, for example to compare hash buckets, and only waiting shows whether they finish. The size
- * bounds the CPU time that an endless loop wastes, even if its messages grow with each hop.
+ * hundreds of turns, for example to compare hash buckets, and only waiting shows whether they finish. The
+ * size bounds the CPU time that an endless loop wastes, even if its messages grow with each hop.
  */
 const MAX_CHANGING_BURST = { messages: 12_000, characters: 4_000_000 };
 
@@ -199,9 +199,10 @@ export class StormLimit extends RunMonitor {
   }
 
   /**
-   * Stops a virtual-time run in which a node resends acknowledged messages. Otherwise the run would be repeated in
-   * real time, only to hit the limit on total traffic there. This applies only if the run has exceeded
-   * `MAX_MESSAGES_PER_OPERATION`, and is projected to exceed `MAX_MESSAGES`. Call this after each message.
+   * Stops a virtual-time run in which a node resends acknowledged messages. Otherwise the run would be
+   * repeated in real time, only to hit the limit on total traffic there. This applies only if the run has
+   * exceeded `MAX_MESSAGES_PER_OPERATION`, and is projected to exceed `MAX_MESSAGES`. Call this after each
+   * message.
    *
    * @param projectRest - returns how many more messages real time would see, or null if the run stays in
    * virtual time

@@ -1,7 +1,7 @@
 /**
- * Detects that a real-time run was suspended, for example by Ctrl-Z or a laptop's sleep. Its clock kept running
- * while no message was delivered. Requests then time out and whole phases are skipped, so the run can neither
- * pass nor fail for anything that is late or missing.
+ * Detects that a real-time run was suspended, for example by Ctrl-Z or a laptop's sleep. Its clock kept
+ * running while no message was delivered. Requests then time out and whole phases are skipped, so the run can
+ * neither pass nor fail for anything that is late or missing.
  */
 import { type MachineLoad, type Nanoseconds, NS_PER_MS, type Run } from "@gossip-glomers/trace";
 

@@ -1,6 +1,6 @@
 /**
- * Finds the kinds of random fault that a run was asked to inject, but never did. For example, a fault under `--aim`
- * may wait for its trigger until the run ends, and `--max-down` may skip every kill.
+ * Finds the kinds of random fault that a run was asked to inject, but never did. For example, a fault under
+ * `--aim` may wait for its trigger until the run ends, and `--max-down` may skip every kill.
  */
 import { type Fault, isBetweenNodes, listFaults, type Run, type TraceHeader } from "@gossip-glomers/trace";
 

@@ -213,8 +213,8 @@ export function findUnknownNodes({ faults }: Script, nodes: readonly string[]): 
 }
 
 /**
- * Whether a network fault targets every node. Such a fault has no effect: it applies only to links between the
- * targets and the remaining nodes.
+ * Whether a network fault targets every node. Such a fault has no effect: it applies only to links between
+ * the targets and the remaining nodes.
  */
 export function affectsNoLink({ verb, targets }: ScriptedFault, nodes: readonly string[]): boolean {
   return (

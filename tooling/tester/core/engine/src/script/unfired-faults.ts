@@ -72,8 +72,8 @@ const groupMessagesByLink = perRun((run) =>
 
 /** Whether any message was sent on one of the fault's links while the fault was active. */
 function mayHaveHitMessage(run: Run, fault: ScriptedFault, nodes: readonly string[]): boolean {
-  // The nemesis may act late, so take the end time from the trace. The trace starts a new interval whenever any
-  // link fault starts or ends, so one script line may span several intervals.
+  // The nemesis may act late, so take the end time from the trace. The trace starts a new interval whenever
+  // any link fault starts or ends, so one script line may span several intervals.
   const intervals = listFaults(run).filter(({ kind, from }) => kind === "links" && from >= fault.from);
   const lastInterval = intervals.findLast(({ from }) => from < fault.to) ?? intervals[0];
   const end = lastInterval?.to ?? fault.to;
@@ -94,8 +94,9 @@ function wasSkipped({ history }: Run, { from, targets }: ScriptedFault, f: strin
 }
 
 /**
- * Whether the trace contains a kill for a line that waits for an event, such as `kill n1 after send`. Lines that
- * wait for the same event on the same node fire in order, so the nth such line needs an nth matching kill.
+ * Whether the trace contains a kill for a line that waits for an event, such as `kill n1 after send`. Lines
+ * that wait for the same event on the same node fire in order, so the nth such line needs an nth matching
+ * kill.
  *
  * @param earlier - the script's faults that start before `fault`
  */

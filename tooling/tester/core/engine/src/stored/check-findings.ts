@@ -1,6 +1,7 @@
 /**
- * Lists the findings of a stored run. The checkers see only the history and the messages, so this file corrects
- * their findings with evidence from Maelstrom's logs, and adds warnings about how the run was checked.
+ * Lists the findings of a stored run. The checkers see only the history and the messages, so this file
+ * corrects their findings with evidence from Maelstrom's logs, and adds warnings about how the run was
+ * checked.
  */
 
 import type { Validity } from "@gossip-glomers/checkers";
@@ -98,7 +99,10 @@ function selectCheckerFindings(
   });
 }
 
-/** Makes a finding about a silent node an error if it replaces one. An invalid run would otherwise show no error. */
+/**
+ * Makes a finding about a silent node an error if it replaces one. An invalid run would otherwise show no
+ * error.
+ */
 function inheritSeverity(silentNode: Finding, checkerFindings: readonly Finding[]): Finding {
   const replacesError = checkerFindings.some(
     ({ kind, node, severity }) => kind === "unresponsive" && node === silentNode.node && severity === "error",

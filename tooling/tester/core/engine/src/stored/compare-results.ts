@@ -236,7 +236,8 @@ const PLOT_PARTS: readonly string[] = ["perf", "timeline"];
  *
  * - Maelstrom failed to draw its graphs, but its other checkers agree with us.
  * - Maelstrom's workload checker gave up, and either we found an anomaly or the other checkers agree with us.
- * - A Jepsen test has further checkers of its own, such as a search of its logs, and the others agree with us.
+ * - A Jepsen test has further checkers of its own, such as a search of its logs, and the others agree with
+ *   us.
  */
 function compareVerdict(ours: DatumRecord, stored: DatumRecord): readonly AnyDifference[] {
   const differences = diff("valid?", ours["valid?"] ?? null, stored["valid?"] ?? null);
@@ -253,8 +254,8 @@ function compareVerdict(ours: DatumRecord, stored: DatumRecord): readonly AnyDif
 
   // Find the stored checkers that did not pass, and that we do not run.
   const checkers = Object.keys(stored).filter((name) => ours[name] === undefined && !hasPassed(stored, name));
-  // Require a stored part named `workload`. Without it, one of `checkers` may be the history's own checker under
-  // another name, and a disagreement with that checker is real.
+  // Require a stored part named `workload`. Without it, one of `checkers` may be the history's own checker
+  // under another name, and a disagreement with that checker is real.
   const areFurtherCheckers = checkers.length > 0 && isFromPlainJepsen(stored) && isRecord(stored.workload);
   if (areFurtherCheckers && ourVerdict === mergeVerdictsExcept(stored, checkers))
     return markExpected(differences, phrase("excuse-other-checkers", { checkers }));

@@ -1,5 +1,6 @@
 /**
- * Infers which messages a partition dropped in a Maelstrom run. The journal shows only that they never arrived.
+ * Infers which messages a partition dropped in a Maelstrom run. The journal shows only that they never
+ * arrived.
  *
  * Maelstrom loses messages only to partitions. It checks for a partition when it takes a message from the
  * receiver's queue, possibly long after the send. So an undelivered message has two possible explanations:

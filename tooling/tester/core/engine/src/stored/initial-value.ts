@@ -70,8 +70,8 @@ interface InitialValueEvidence {
 }
 
 /**
- * Looks at the values that early reads and cas operations observed. An operation is *early* if it began before the
- * first update of its key completed, so that it may have seen the initial value.
+ * Looks at the values that early reads and cas operations observed. An operation is *early* if it began
+ * before the first update of its key completed, so that it may have seen the initial value.
  */
 function collectEvidence(history: readonly Operation[], isKeyed: boolean): InitialValueEvidence {
   const keys = new Map<Identity, Datum>();

@@ -86,8 +86,8 @@ export function updateRepeatCommand(command: string, directory: string, files: F
 }
 
 /**
- * Whether a default has changed, or a flag was removed, since the run was stored. If so, the commands in the run's
- * folder and HTML report no longer repeat it.
+ * Whether a default has changed, or a flag was removed, since the run was stored. If so, the commands in the
+ * run's folder and HTML report no longer repeat it.
  */
 export function hasFormerDefaults(directory: string, files: Files): boolean {
   const runJson = readRunJson(directory, files);
@@ -129,7 +129,10 @@ function isBeforeVersion3(recorded: RecordedOptions | null): boolean {
   return (recorded?.version ?? 0) <= 2;
 }
 
-/** Up to version 2, `--jitter` was off by default even for challenges 3d and 3e. Returns the flag that keeps it off. */
+/**
+ * Up to version 2, `--jitter` was off by default even for challenges 3d and 3e. Returns the flag that keeps
+ * it off.
+ */
 function listFormerJitter({ testArguments: args }: RecordedOptions): readonly string[] {
   const mayMatch =
     readFlag(args, "--node-count") === EFFICIENT_BROADCAST_NODES && readFlag(args, "--module") !== null;
@@ -179,7 +182,9 @@ function readFlag(args: readonly string[], flag: string): string | null {
   return parseStoredFlag(args, [flag], String);
 }
 
-/** Reads the `options` field of run.json. Older releases lack that field, so it falls back to their `command`. */
+/**
+ * Reads the `options` field of run.json. Older releases lack that field, so it falls back to their `command`.
+ */
 function parseRecordedOptions(runJson: unknown): RecordedOptions | null {
   if (!isObject(runJson)) return null;
   if ("options" in runJson) return isRecordedOptions(runJson.options) ? runJson.options : null;

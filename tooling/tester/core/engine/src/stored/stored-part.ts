@@ -1,7 +1,7 @@
 /**
- * Reads and writes row.json. That file records which challenge part a run was made for, and why the part did not
- * pass. The trace is not enough: it does not name the challenge, and a valid run may still miss a requirement or a
- * limit.
+ * Reads and writes row.json. That file records which challenge part a run was made for, and why the part did
+ * not pass. The trace is not enough: it does not name the challenge, and a valid run may still miss a
+ * requirement or a limit.
  */
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath, type SavedFile } from "@gossip-glomers/trace";
@@ -37,7 +37,10 @@ export function toPartFile(part: StoredPart | PassedPart): SavedFile {
   return { path: PART_FILE, content: new TextEncoder().encode(`${JSON.stringify(json)}\n`) };
 }
 
-/** Returns the id of the part that the run was made for, whether or not it passed. Null if the run records none. */
+/**
+ * Returns the id of the part that the run was made for, whether or not it passed. Null if the run records
+ * none.
+ */
 export function readPartId(directory: string, files: Files): string | null {
   const content = readJson(joinPath(directory, PART_FILE), files);
   return namesPart(content) ? content.challenge : null;
@@ -47,7 +50,10 @@ function namesPart(value: unknown): value is Pick<StoredPart, "challenge"> {
   return objectWith({ challenge: isText })(value);
 }
 
-/** Returns null if the part passed. A missing or malformed file also gives null, because reports work without it. */
+/**
+ * Returns null if the part passed. A missing or malformed file also gives null, because reports work without
+ * it.
+ */
 export function readStoredPart(directory: string, files: Files): StoredPart | null {
   const content = readJson(joinPath(directory, PART_FILE), files);
   if (!isStoredPart(content)) return null;

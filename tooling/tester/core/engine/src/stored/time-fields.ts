@@ -46,7 +46,10 @@ function withoutTimestamps(datum: Datum): Datum {
   return recordOf(entries);
 }
 
-/** Prepares results for comparison: removes the time fields at every depth, and replaces operations with indices. */
+/**
+ * Prepares results for comparison: removes the time fields at every depth, and replaces operations with
+ * indices.
+ */
 export function stripTimeFields(record: DatumRecord): DatumRecord {
   const entries = Object.entries(record).filter(([name]) => !TIME_FIELDS.has(name));
   return recordOf(entries.map(([name, value]) => [name, stripTimes(value ?? null)]));

@@ -31,7 +31,8 @@ interface HistoryProblem {
 }
 
 /**
- * Runs the checks that do not depend on the workload. Call this before inferring the workload from the history.
+ * Runs the checks that do not depend on the workload. Call this before inferring the workload from the
+ * history.
  *
  * @throws {StoreError} for the first malformed operation
  * @throws {OptionError} if a bare history is empty

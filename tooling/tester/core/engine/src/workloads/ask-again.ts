@@ -63,8 +63,8 @@ export interface RetryRule {
    */
   changeFields(request: ExactRecord, newValue: number, history: readonly Operation[]): ExactRecord;
   /**
-   * Whether to retry a failed request even if the node has since answered other requests of this type. Set this
-   * if those answers do not prove that the node has recovered.
+   * Whether to retry a failed request even if the node has since answered other requests of this type. Set
+   * this if those answers do not prove that the node has recovered.
    */
   readonly ignoresLaterReplies?: true;
   /**
@@ -73,9 +73,9 @@ export interface RetryRule {
    */
   readonly isCheckedByEarlierStage?: true;
   /**
-   * Replaces `changeFields` after an error reply. Returns a request that the node must accept, or null if there is
-   * none. Define this if retrying a copy would prove nothing, because a correct node may reject the copy with
-   * any error code.
+   * Replaces `changeFields` after an error reply. Returns a request that the node must accept, or null if
+   * there is none. Define this if retrying a copy would prove nothing, because a correct node may reject the
+   * copy with any error code.
    */
   createAcceptableRequest?(history: readonly Operation[]): ExactRecord | null;
 }
@@ -139,7 +139,9 @@ function retryAfterErrors(finalPhase: FinalPhase, retryRules: RetryRules, option
   };
 }
 
-/** Retries the failed requests of one type. Returns null if a correct node may reject every possible retry. */
+/**
+ * Retries the failed requests of one type. Returns null if a correct node may reject every possible retry.
+ */
 function retryUntilServed(
   requests: readonly RequestToRetry[],
   rule: RetryRule,
@@ -181,8 +183,8 @@ interface RequestToRetry {
 }
 
 /**
- * Returns at most one request per node and type. A request needs a retry if it got an unexpected error, or if no
- * request of its type has ever succeeded. Omits the requests that the previous stage has already settled.
+ * Returns at most one request per node and type. A request needs a retry if it got an unexpected error, or if
+ * no request of its type has ever succeeded. Omits the requests that the previous stage has already settled.
  */
 function listRequestsToRetry(
   finalPhase: FinalPhase,

@@ -1,10 +1,11 @@
 /**
- * The building blocks of the final phase. After the recovery, clients read all data back from every node. They
- * retry each request until it gets an acceptable reply, or until a deadline (the *patience*) has passed. Even a
- * correct node may need retries, for example if the first request triggers an election.
+ * The building blocks of the final phase. After the recovery, clients read all data back from every node.
+ * They retry each request until it gets an acceptable reply, or until a deadline (the *patience*) has passed.
+ * Even a correct node may need retries, for example if the first request triggers an election.
  *
- * The phase consists of stages that run one after another, and each workload lists its own. The simulator calls a
- * request with its retries a `Question`. `checkFinalPhase` in `checkers` judges the replies by the same rules.
+ * The phase consists of stages that run one after another, and each workload lists its own. The simulator
+ * calls a request with its retries a `Question`. `checkFinalPhase` in `checkers` judges the replies by the
+ * same rules.
  */
 import {
   type Cluster,
@@ -42,7 +43,10 @@ export interface FinalPhase extends FinalPhaseRules {
   listStages(options: FinalOptions): readonly FinalStage[];
   /** Ends the recovery period early. Without a probe, the run waits the full period. */
   readonly probeRecovery?: RecoveryProbe;
-  /** Whether to keep the run's latency in this phase. Set it if the phase affects metrics that a challenge limits. */
+  /**
+   * Whether to keep the run's latency in this phase. Set it if the phase affects metrics that a challenge
+   * limits.
+   */
   readonly keepsLatency?: boolean;
 }
 

@@ -12,8 +12,8 @@ import { type Datum, itemsOf, keyword, lazily, type Operation, pairCalls } from 
 import { type FinalOptions, type FinalRequest, mapNodes, toCluster } from "./final-phase.ts";
 
 /**
- * A client adds a write after this many stale reads. That gives replication about two seconds, and leaves most of
- * the deadline for the clients to write one at a time.
+ * A client adds a write after this many stale reads. That gives replication about two seconds, and leaves
+ * most of the deadline for the clients to write one at a time.
  */
 const STALE_READS_BEFORE_WRITE = 10;
 

@@ -1,12 +1,14 @@
 /**
- * The final phase of the transactional workloads. It checks that every write reaches every node of an idle cluster:
+ * The final phase of the transactional workloads. It checks that every write reaches every node of an idle
+ * cluster:
  *
  * 1. Each node reads every key of the main phase.
- * 2. In round 0, each node writes one new key, and then reads the new keys of all nodes. Most failures occur in
- *    this simple round, which keeps their reports short.
- * 3. In round 1, each node overwrites the next node's key, and writes two more new keys. It then reads all of them.
- * 4. For registers only, each node overwrites a few keys from the main phase, and all nodes read those. A store may
- *    treat old keys differently from new ones, for example because of their timestamps.
+ * 2. In round 0, each node writes one new key, and then reads the new keys of all nodes. Most failures occur
+ *    in this simple round, which keeps their reports short.
+ * 3. In round 1, each node overwrites the next node's key, and writes two more new keys. It then reads all of
+ *    them.
+ * 4. For registers only, each node overwrites a few keys from the main phase, and all nodes read those. A
+ *    store may treat old keys differently from new ones, for example because of their timestamps.
  *
  * No key is written twice in a round, because a weak model lets replicas apply such writes in either order.
  */
@@ -43,7 +45,10 @@ type Round = readonly (readonly number[])[];
 
 const SINGLE_WRITE_ROUND: Round = [[0]];
 
-/** A node loses a key in this round if it replicates only one write per transaction, or one transaction per batch. */
+/**
+ * A node loses a key in this round if it replicates only one write per transaction, or one transaction per
+ * batch.
+ */
 const MULTIPLE_WRITES_ROUND: Round = [[0, 1], [2]];
 
 const ROUNDS = [SINGLE_WRITE_ROUND, MULTIPLE_WRITES_ROUND];
@@ -85,7 +90,8 @@ export function createTransactionFinalPhase(write: string): FinalPhase {
 /**
  * Returns the stages of one round: the writes, and then the reads.
  *
- * @param findFirstKey - returns the lowest new key. Call it only inside a stage, once the main phase has ended.
+ * @param findFirstKey - returns the lowest new key. Call it only inside a stage, once the main phase has
+ * ended.
  */
 function listRound(
   write: string,

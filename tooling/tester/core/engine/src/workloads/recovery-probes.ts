@@ -1,10 +1,10 @@
 /**
- * A *recovery probe* checks whether the nodes have recovered from the faults, so that the recovery period can end
- * early. A workload has a probe only if Maelstrom's test has no recovery period. Otherwise, ending early could hide
- * a late crash that Maelstrom would see.
+ * A *recovery probe* checks whether the nodes have recovered from the faults, so that the recovery period can
+ * end early. A workload has a probe only if Maelstrom's test has no recovery period. Otherwise, ending early
+ * could hide a late crash that Maelstrom would see.
  *
- * A probe changes no state that a checker reads. When in doubt, make a probe strict. A strict probe only costs
- * time, but a lax probe ends the recovery too early and fails a slow, correct node.
+ * A probe changes no state that a checker reads. When in doubt, make a probe strict. A strict probe only
+ * costs time, but a lax probe ends the recovery too early and fails a slow, correct node.
  */
 import { isSameDatum } from "@gossip-glomers/checkers";
 import { echo, type Json, linKvWorkload, message, RpcError, uniqueIds } from "@gossip-glomers/protocol";
@@ -44,8 +44,8 @@ export const probeLinKv: RecoveryProbe = async (askAll, history) => {
 };
 
 /**
- * Caches the keys of the main phase, because the probe runs repeatedly while replicas disagree. Probing starts after
- * the main phase, so the keys no longer change.
+ * Caches the keys of the main phase, because the probe runs repeatedly while replicas disagree. Probing
+ * starts after the main phase, so the keys no longer change.
  */
 const keysByHistory = new WeakMap<readonly Operation[], readonly number[]>();
 

@@ -39,7 +39,9 @@ export interface Workload {
    * workloads from their requests.
    */
   readonly replies?: ReplyContract;
-  /** Whether a failed operation got a regular answer, such as "already locked", which the checker verifies. */
+  /**
+   * Whether a failed operation got a regular answer, such as "already locked", which the checker verifies.
+   */
   readonly isAnswer?: (completion: Operation) => boolean;
   /**
    * Whether an operation failed because of the current state, like a cas with a wrong precondition. See

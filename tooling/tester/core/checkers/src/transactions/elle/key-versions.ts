@@ -12,8 +12,8 @@ import type { GraphBuilder } from "./graph/graph.ts";
 import { RW, relationNames, WR, WW } from "./graph/relation.ts";
 
 /**
- * A version's rw edges go through a hub (graph.ts) if it has more readers than this, and more overwriters too.
- * Plain edges are faster to search, and up to this limit their number is linear.
+ * A version's rw edges go through a hub (graph.ts) if it has more readers than this, and more overwriters
+ * too. Plain edges are faster to search, and up to this limit their number is linear.
  */
 const MAX_PLAIN_FAN = 16;
 
@@ -77,13 +77,15 @@ function idsOf(transactions: readonly Transaction[]): readonly number[] {
 }
 
 /**
- * Returns a function that finds the two steps behind a dependency. If several pairs of steps qualify, it picks the
- * earliest step of `to`, and breaks ties by the earliest step of `from`.
+ * Returns a function that finds the two steps behind a dependency. If several pairs of steps qualify, it
+ * picks the earliest step of `to`, and breaks ties by the earliest step of `from`.
  *
  * @param versionOf returns the version read or written by a micro-operation
  */
 export function createExplainer(versionOf: (step: MicroOperation) => Version | undefined): ExplainDependency {
-  /** Maps each version that the transaction read or wrote (see `kind`) to the position of its first such step. */
+  /**
+   * Maps each version that the transaction read or wrote (see `kind`) to the position of its first such step.
+   */
   function indexVersions({ steps }: Transaction, kind: MicroOperation["kind"]): ReadonlyMap<Version, number> {
     const positions = new Map<Version, number>();
     for (const [position, step] of steps.entries()) {

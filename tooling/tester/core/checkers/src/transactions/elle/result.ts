@@ -13,8 +13,8 @@ const INCONCLUSIVE: ReadonlySet<string> = new Set(["empty-transaction-graph", "c
 const CYCLE_EXISTS_SUFFIX = /-cycle-exists$/;
 
 /**
- * The result lists the cases of an anomaly until their transactions contain this many values. Each case repeats
- * whole transactions, so one read of n aborted appends would otherwise print n² values.
+ * The result lists the cases of an anomaly until their transactions contain this many values. Each case
+ * repeats whole transactions, so one read of n aborted appends would otherwise print n² values.
  */
 const MAX_LISTED_VALUES = 1_000_000;
 

@@ -127,7 +127,9 @@ export class DependencyGraph {
     return graph;
   }
 
-  /** Adds a node for each point in time. Its predecessors are the previous point, and the commits since then. */
+  /**
+   * Adds a node for each point in time. Its predecessors are the previous point, and the commits since then.
+   */
   #addTimeNodes(graph: PredecessorLists, timeline: Timeline, firstTimeNode: number): void {
     let linkedCount = 0;
     for (const [point, completedCount] of timeline.completedCounts.entries()) {

@@ -1,8 +1,9 @@
 /**
  * Builds a workload from a definition.
  *
- * `definition.ts` validates it. `clients.ts` and `requests.ts` generate and send its requests, and `checker.ts`
- * and `model.ts` judge the history. All of them call the user's functions through `user-code.ts`.
+ * `definition.ts` validates it. `clients.ts` and `requests.ts` generate and send its requests, and
+ * `checker.ts` and `model.ts` judge the history. All of them call the user's functions through
+ * `user-code.ts`.
  */
 import type { Workload } from "../workload.ts";
 import { findDeclaredError } from "./calls.ts";

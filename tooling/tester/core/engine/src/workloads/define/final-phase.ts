@@ -42,8 +42,8 @@ export function createFinalPhase(definition: ClientDefinition): FinalPhase {
   };
   return {
     ...rules,
-    // The probe sends no request, because we do not know which are harmless. It ends the recovery early only if
-    // the run had no faults.
+    // The probe sends no request, because we do not know which are harmless. It ends the recovery early only
+    // if the run had no faults.
     ...(final === null && {
       probeRecovery: async (_, history) => history.every(({ process }) => process !== "nemesis"),
     }),

@@ -1,8 +1,9 @@
 /**
  * Runs a defined workload's clients in another thread.
  *
- * A test passes its workload to `simulate` as an object, and functions cannot be sent to a worker. During a run,
- * only `generate` and `final` are needed, so the worker calls those two remotely. The test's thread judges the run.
+ * A test passes its workload to `simulate` as an object, and functions cannot be sent to a worker. During a
+ * run, only `generate` and `final` are needed, so the worker calls those two remotely. The test's thread
+ * judges the run.
  */
 import { freezeDeeply } from "@gossip-glomers/checkers";
 import { Random } from "@gossip-glomers/simulator/workloads";

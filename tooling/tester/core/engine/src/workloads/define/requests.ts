@@ -8,7 +8,9 @@ import { encodeValue, type Payload } from "./operation-value.ts";
 import { type Fields, findViolation, isPlainObject } from "./schema.ts";
 import { quote, UserFunction } from "./user-code.ts";
 
-/** A client's calls as a linked list, newest first. Generators are immutable, and a list is cheap to extend. */
+/**
+ * A client's calls as a linked list, newest first. Generators are immutable, and a list is cheap to extend.
+ */
 export interface CallList {
   readonly last: Call;
   readonly earlier: CallList | null;

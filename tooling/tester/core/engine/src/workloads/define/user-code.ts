@@ -50,7 +50,10 @@ export class UserFunction {
     this.#part = part;
   }
 
-  /** Creates the error for a wrong result. `problem` completes a sentence that begins with the function's name. */
+  /**
+   * Creates the error for a wrong result. `problem` completes a sentence that begins with the function's
+   * name.
+   */
   mistake(problem: string, ...notes: readonly string[]): WorkloadError {
     return createWorkloadError(this.#locate, { role: this.#role, part: this.#part, problem, notes });
   }

@@ -111,9 +111,9 @@ interface FinalCommits {
 }
 
 /**
- * Finds a lower bound for each key's committed offset after the final polls. Each client commits the highest offset
- * that it has polled, and a store may apply the clients' commits in any order. The bound is therefore the minimum
- * across all clients. Returns null if the final polls have not begun.
+ * Finds a lower bound for each key's committed offset after the final polls. Each client commits the highest
+ * offset that it has polled, and a store may apply the clients' commits in any order. The bound is therefore
+ * the minimum across all clients. Returns null if the final polls have not begun.
  */
 function findFinalCommits(history: readonly Operation[], concurrency: number): FinalCommits | null {
   const start = history.findIndex(({ seekToBeginning }) => seekToBeginning === true);
@@ -165,8 +165,8 @@ function findOutdatedCommit(
 }
 
 /**
- * Returns the time limit for the final polls. A poll may return only one message, so we extend Maelstrom's limit in
- * proportion if a log is longer than usual.
+ * Returns the time limit for the final polls. A poll may return only one message, so we extend Maelstrom's
+ * limit in proportion if a log is longer than usual.
  */
 function computePollingLimit(history: readonly Operation[]): Nanoseconds {
   const sends = history.filter(({ type, f }) => type === "invoke" && f === "send");

@@ -16,7 +16,9 @@ export function getSentOffsets({ type, f, value }: Operation): Offsets {
   return findHighestOffsets([[key, [entry]]]);
 }
 
-/** Returns the highest offsets of a completed poll, `[[:poll {K [[O M] …] …}]]`. Other operations have none. */
+/**
+ * Returns the highest offsets of a completed poll, `[[:poll {K [[O M] …] …}]]`. Other operations have none.
+ */
 export function getPolledOffsets({ type, f, value }: Operation): Offsets {
   if (type !== "ok" || f !== "poll") return NO_OFFSETS;
   const [logs] = getArguments(value);

@@ -1,4 +1,6 @@
-/** Generates the operations of the workload `kafka` (MAELSTROM.md 10.7): sends, polls, assigns and crashes. */
+/**
+ * Generates the operations of the workload `kafka` (MAELSTROM.md 10.7): sends, polls, assigns and crashes.
+ */
 
 import {
   any,

@@ -1,9 +1,9 @@
 /**
- * The final phase of lin-kv. Each node writes a new key, which needs a working quorum. Then each node reads every
- * key.
+ * The final phase of lin-kv. Each node writes a new key, which needs a working quorum. Then each node reads
+ * every key.
  *
- * A node may be a shard that refuses the keys of other shards. So each retry of a write uses a different key, and a
- * node may refuse to read a key that another node serves.
+ * A node may be a shard that refuses the keys of other shards. So each retry of a write uses a different key,
+ * and a node may refuse to read a key that another node serves.
  */
 import {
   type CompletedCall,
@@ -47,8 +47,9 @@ export const linKvFinalPhase: FinalPhase = {
 };
 
 /**
- * Whether a refused request is a read of a key that belongs to another shard. That requires two things in the final
- * phase: some node has answered a read of the key, and this client has had no answer to any request for the key.
+ * Whether a refused request is a read of a key that belongs to another shard. That requires two things in the
+ * final phase: some node has answered a read of the key, and this client has had no answer to any request for
+ * the key.
  */
 function isReadOfOtherShard(
   { invocation }: CompletedCall,
@@ -65,9 +66,9 @@ function isReadOfOtherShard(
 }
 
 /**
- * Reads each key on only one node, to save time with the many keys of `--own-keys`. Skips keys with an indeterminate
- * update, because nodes are most likely to disagree about those. The next stage reads the skipped keys on every node,
- * and also any key whose read here got no answer.
+ * Reads each key on only one node, to save time with the many keys of `--own-keys`. Skips keys with an
+ * indeterminate update, because nodes are most likely to disagree about those. The next stage reads the
+ * skipped keys on every node, and also any key whose read here got no answer.
  */
 function readEachKeyOnce(options: FinalOptions): FinalStage {
   const nodeCount = options.nodes.length;

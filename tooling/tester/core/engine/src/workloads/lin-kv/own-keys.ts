@@ -92,7 +92,8 @@ function observeUpdate(
   const values = new Map(state.values);
   if (!wasUncertain)
     return { ...state, busyKeys, values: values.set(key, f === "cas" ? asPair(argument)[1] : argument) };
-  // An update has succeeded after an indeterminate one. Queue the key for a read, and give its owner a new key.
+  // An update has succeeded after an indeterminate one. Queue the key for a read, and give its owner a new
+  // key.
   values.delete(key);
   return {
     unusedValue: state.unusedValue,

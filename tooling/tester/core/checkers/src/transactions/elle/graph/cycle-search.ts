@@ -15,8 +15,8 @@ export type Cycle = readonly number[];
 
 /**
  * The endpoints of a path that would complete a cycle. Either they are the same vertex, or an rw edge leads
- * from `to` back to `from`. If `to` is a hub, the path may end at any vertex with an rw edge to `from`, so one
- * search covers all of the hub's readers.
+ * from `to` back to `from`. If `to` is a hub, the path may end at any vertex with an rw edge to `from`, so
+ * one search covers all of the hub's readers.
  */
 interface PathEnds {
   readonly from: number;
