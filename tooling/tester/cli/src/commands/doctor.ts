@@ -4,9 +4,9 @@ import { flag, type Subject, textOption } from "@gossip-glomers/engine";
 import { isCommandLine } from "@gossip-glomers/host/build/command-line";
 import {
   checkMemory,
+  type DoctorResult,
   examineMaelstrom,
   examineRuns,
-  type Finding,
   realMachine,
 } from "@gossip-glomers/maelstrom";
 import { hasFailed, renderDoctor, renderDoctorJson, type Section } from "@gossip-glomers/report/terminal";
@@ -95,6 +95,6 @@ function printReport(sections: readonly Section[], isJson: boolean, { output }: 
   return hasFailed(sections) ? exitCode.failed : exitCode.valid;
 }
 
-function downgradeToWarning(finding: Finding): Finding {
+function downgradeToWarning(finding: DoctorResult): DoctorResult {
   return finding.state === "failed" ? { ...finding, state: "warning" } : finding;
 }

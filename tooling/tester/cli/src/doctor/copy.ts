@@ -4,7 +4,7 @@
  */
 import { OptionError, type Subject } from "@gossip-glomers/engine";
 import type { CopyPlan } from "@gossip-glomers/host/build/executable";
-import { type Finding, warning } from "@gossip-glomers/maelstrom";
+import { type DoctorResult, warning } from "@gossip-glomers/maelstrom";
 import { confineScript } from "@gossip-glomers/programs/copy/choose-copy";
 import { describeOmissions } from "@gossip-glomers/programs/copy/omissions";
 import { planModuleCopy } from "@gossip-glomers/programs/copy/plan-copy";
@@ -15,7 +15,7 @@ import { resolveSubjectPath } from "@gossip-glomers/programs/resolve-subject";
 export async function examineCopy(
   subjects: readonly Subject[],
   directory: string,
-): Promise<readonly Finding[]> {
+): Promise<readonly DoctorResult[]> {
   const texts = new Set<string>();
   for (const subject of subjects) {
     const text = describeOmissions(await findPlan(subject, directory).catch(ignoreInvalidProgram));

@@ -2,7 +2,7 @@
 
 import { PARTS } from "@gossip-glomers/challenges";
 import { OptionError } from "@gossip-glomers/engine";
-import { type Finding, failed, ok, warning } from "@gossip-glomers/maelstrom";
+import { type DoctorResult, failed, ok, warning } from "@gossip-glomers/maelstrom";
 import { NO_FLAGS } from "@gossip-glomers/programs/find/choose-program";
 import { findPathError } from "@gossip-glomers/programs/find/config/entry-path";
 import { Folder } from "@gossip-glomers/programs/find/folder";
@@ -18,7 +18,7 @@ import { examineCopy } from "./copy.ts";
  * Returns a finding for each program that `glomers challenges` would run. Adds a warning if some parts have
  * no clear program.
  */
-export async function examineFolder(context: Context): Promise<readonly Finding[]> {
+export async function examineFolder(context: Context): Promise<readonly DoctorResult[]> {
   try {
     return await examineTable(new Folder(context), context.directory);
   } catch (error) {
@@ -27,7 +27,7 @@ export async function examineFolder(context: Context): Promise<readonly Finding[
   }
 }
 
-async function examineTable(folder: Folder, directory: string): Promise<readonly Finding[]> {
+async function examineTable(folder: Folder, directory: string): Promise<readonly DoctorResult[]> {
   if (folder.config === null && isInWorkspace(directory)) return [];
   const parts = PARTS.filter(({ limit }) => limit !== null);
   const table = chooseForParts(parts, { flags: NO_FLAGS, hasParts: false }, folder);
@@ -48,7 +48,7 @@ async function examineTable(folder: Folder, directory: string): Promise<readonly
   ];
 }
 
-export async function examineCommandLine(line: string, directory: string): Promise<Finding> {
+export async function examineCommandLine(line: string, directory: string): Promise<DoctorResult> {
   try {
     const { file } = await resolveExecutable({ file: line, args: [] }, directory);
     return ok("bin", `${line}, run by ${file}`);

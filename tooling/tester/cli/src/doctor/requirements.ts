@@ -1,10 +1,10 @@
 /** Checks the requirements of `glomers` itself: a recent version of Node, two writable folders, and perhaps Go. */
 
 import { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "@gossip-glomers/go/build/toolchain";
-import { type Finding, failed, type Machine, ok, warning } from "@gossip-glomers/maelstrom";
+import { type DoctorResult, failed, type Machine, ok, warning } from "@gossip-glomers/maelstrom";
 import manifest from "../../package.json" with { type: "json" };
 
-export async function examineGlomers(machine: Machine): Promise<readonly Finding[]> {
+export async function examineGlomers(machine: Machine): Promise<readonly DoctorResult[]> {
   return [
     describeNode(machine),
     await checkFolder(
@@ -23,7 +23,7 @@ export async function examineGlomers(machine: Machine): Promise<readonly Finding
 }
 
 /** A missing or outdated Go is only a warning, because only Go nodes need it. */
-export async function examineGo(machine: Machine): Promise<Finding> {
+export async function examineGo(machine: Machine): Promise<DoctorResult> {
   const path = await machine.which("go");
   const result = path === null ? null : await machine.run(path, ["version"]);
   const [version, minorVersion] = /go1\.(\d+)\S*/.exec(result?.text ?? "") ?? [];
@@ -36,7 +36,7 @@ export async function examineGo(machine: Machine): Promise<Finding> {
 }
 
 /** Always succeeds, because `bin.ts` has already rejected older versions of Node. */
-function describeNode({ nodeVersion }: Machine): Finding {
+function describeNode({ nodeVersion }: Machine): DoctorResult {
   return ok("Node", `${nodeVersion}; glomers needs Node ${manifest.engines.node.replace(">=", "")} or newer`);
 }
 
@@ -45,7 +45,7 @@ async function checkFolder(
   checkName: string,
   path: string,
   consequence: string,
-): Promise<Finding> {
+): Promise<DoctorResult> {
   const isFolder = (await machine.fileKind(path)) === "folder";
   if (!isFolder) return failed(checkName, { what: `${path} is not a folder`, consequence });
   const isWritable = await machine.mayWrite(path);

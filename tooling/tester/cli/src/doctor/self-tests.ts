@@ -3,11 +3,11 @@
  * file, which may point to project code that `doctor` must not run.
  */
 import { findRealTimeNeed } from "@gossip-glomers/engine";
-import { type Finding, ok, warning } from "@gossip-glomers/maelstrom";
+import { type DoctorResult, ok, warning } from "@gossip-glomers/maelstrom";
 import { getWorkerOptions } from "@gossip-glomers/programs/resolve-subject";
 import { createSelfTestRunner } from "@gossip-glomers/programs/self-test";
 
-export function examinePython(directory: string): Promise<Finding> {
+export function examinePython(directory: string): Promise<DoctorResult> {
   return examineLanguage("Python", "a node that uses python3 cannot run in virtual time", async () => {
     const { assertRunnerWorks, buildSelfTest } = await import("@gossip-glomers/python/build/self-test");
     const program = await buildSelfTest(directory);
@@ -16,7 +16,7 @@ export function examinePython(directory: string): Promise<Finding> {
   });
 }
 
-export function examineRust(directory: string): Promise<Finding> {
+export function examineRust(directory: string): Promise<DoctorResult> {
   return examineLanguage("Rust", "a node in Rust cannot run in virtual time", async () => {
     const { findToolchain, prepareShim } = await import("@gossip-glomers/rust/build/build");
     const toolchain = await findToolchain("/");
@@ -34,7 +34,7 @@ async function examineLanguage(
   name: string,
   consequence: string,
   selfTest: () => Promise<string>,
-): Promise<Finding> {
+): Promise<DoctorResult> {
   try {
     return ok(name, `${await selfTest()}, which has passed the self-test of virtual time`);
   } catch (error) {

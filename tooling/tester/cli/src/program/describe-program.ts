@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 import type { ChosenProgram } from "@gossip-glomers/programs/find/choose-program";
 import { CONFIG_FILE } from "@gossip-glomers/programs/find/config/config";
-import type { Evidence } from "@gossip-glomers/programs/find/discovery/rank-programs";
+import type { ProgramEvidence } from "@gossip-glomers/programs/find/discovery/rank-programs";
 import type { ResultProgram } from "@gossip-glomers/report/terminal";
 import type { Context } from "../terminal/context.ts";
 
@@ -19,7 +19,7 @@ export function formatSubject(subject: Subject): string {
  * @param source - the module under test. The user's command may run it indirectly, through a build or a
  * script.
  */
-export function describeEvidence(evidence: Evidence | null, source?: string): string {
+export function describeEvidence(evidence: ProgramEvidence | null, source?: string): string {
   switch (evidence?.kind) {
     case "command": {
       const { file, line, bin, variables } = evidence.command;

@@ -45,7 +45,7 @@ export function findIgnoredRequests(run: Run): LabelledViolation | null {
 function areIgnored(run: Run, requests: readonly ClientRequest[]): boolean {
   if (requests.length < MIN_IGNORED_REQUESTS || requests.some(({ reply }) => reply !== undefined))
     return false;
-  // A reply may be missing from the history, so check the message journal too. Do this last, because the
-  // journal is costly to build.
+  // A reply may be missing from the history, so check the message index too. Do this last, because the
+  // index is costly to build.
   return requests.every(({ request }) => !mayHaveReply(findOutcome(run, request)));
 }

@@ -2,11 +2,11 @@
 export {
   type Attempt,
   type AttemptFacts,
-  type Cause,
   type Conditions,
   DEFAULT_REAL_TIME_FACTS,
   DEFAULT_VIRTUAL_TIME_FACTS,
   getFirstConditions,
+  type RetryCause,
 } from "./attempts/attempt.ts";
 export { readFacts } from "./attempts/facts.ts";
 export { lagsBehind, PACE_RECOVERY_SECONDS } from "./attempts/lag.ts";

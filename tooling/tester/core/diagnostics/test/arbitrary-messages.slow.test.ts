@@ -3,7 +3,7 @@
  * workload's real requests, and between them messages of any shape. Few addresses, types and ids are drawn,
  * so that messages often answer, repeat and contradict each other.
  */
-import { type Datum, type ExactRecord, Journal, keyword, runOfEvents } from "@gossip-glomers/trace";
+import { type Datum, type ExactRecord, keyword, MessageIndex, runOfEvents } from "@gossip-glomers/trace";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { countConversation } from "../src/conversation/conversation.ts";
@@ -138,7 +138,7 @@ test.each(Object.entries(WORKLOADS))(
       const run = buildRun(operations, exchanges);
       // Explanations follow chains of replies, which end only if each step leads back in time.
       for (const message of run.messages.values()) {
-        expect(Journal.of(run).requestOf(message)?.id ?? -1).toBeLessThan(message.id);
+        expect(MessageIndex.of(run).requestOf(message)?.id ?? -1).toBeLessThan(message.id);
       }
       const { findings } = judgeAndDiagnose(run, checker, { availability: null, maelstromCompat: false });
       // Serializing evaluates the further cases, too.

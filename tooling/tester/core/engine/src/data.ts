@@ -55,8 +55,8 @@ export {
 export {
   type CodeRole,
   createWorkloadError,
+  type DefinitionPath,
   type Locate,
-  type PartPath,
   type SourceLocation,
   WorkloadError,
 } from "./workloads/define/workload-error.ts";

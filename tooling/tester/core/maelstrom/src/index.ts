@@ -5,7 +5,7 @@
  * none of which should affect other commands.
  */
 export { checkMemory, examineMaelstrom, examineRuns } from "./doctor/examine.ts";
-export { type Finding, failed, ok, warning } from "./doctor/finding.ts";
+export { type DoctorResult, failed, ok, warning } from "./doctor/finding.ts";
 export { type Machine, realMachine } from "./doctor/machine.ts";
 export type { InstallOutcome, InstallRequest } from "./install/install.ts";
 export { InstallError, type Progress as InstallProgress } from "./install/install-error.ts";

@@ -19,7 +19,13 @@ export type {
   Invocation,
   OpSpec,
 } from "./generator/generator.ts";
-export { type Attempt, askInTurns, askQuestions, type Question, type Turn } from "./generator/questions.ts";
+export {
+  type AssignedQuestion,
+  askInTurns,
+  askQuestions,
+  type CompletedOperation,
+  type Question,
+} from "./generator/questions.ts";
 export { repeat, sleep, unfold } from "./generator/sources.ts";
 export {
   any,

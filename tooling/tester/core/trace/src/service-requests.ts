@@ -12,7 +12,7 @@
 
 import { type RpcReference, serviceReferences } from "@gossip-glomers/protocol/internal/reference";
 import { type ExactRecord, isExactRecord } from "./exact-json.ts";
-import { Journal } from "./model/journal.ts";
+import { MessageIndex } from "./model/message-index.ts";
 import { bodyField, type Run, typeOf } from "./model/run.ts";
 import type { SendEvent } from "./trace/events.ts";
 
@@ -95,7 +95,7 @@ function listUnknownFields(body: ExactRecord): readonly string[] {
 }
 
 function wasKeyMissing(run: Run, request: SendEvent): boolean {
-  const reply = Journal.of(run).replyTo(request);
+  const reply = MessageIndex.of(run).replyTo(request);
   return reply !== undefined && bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
 }
 

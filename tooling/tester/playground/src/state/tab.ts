@@ -11,7 +11,7 @@ import type { DisplayedRun } from "./displayed-run.ts";
 import { Grader, type Grading, type GradingFailure } from "./grader.ts";
 import { LiveRun } from "./live-run.ts";
 
-export interface Screen {
+export interface TabView {
   readonly workspace: Workspace;
   /** The run of exactly this workspace. Null while it is running. */
   readonly run: DisplayedRun | null;
@@ -44,7 +44,7 @@ export class Tab {
     if (initialRun !== null) this.#liveRun.addResult(initialRun);
   }
 
-  get screen(): Screen {
+  get screen(): TabView {
     const { workspace, submission } = this.session;
     return {
       workspace,

@@ -13,7 +13,7 @@ import { createStoppedRun, type LineNote, type StoppedRun } from "@gossip-glomer
 import {
   bodyField,
   involvesClient,
-  Journal,
+  MessageIndex,
   runOfEvents,
   type SendEvent,
   type TraceEvent,
@@ -155,7 +155,7 @@ export class RunGuard {
    */
   #stopForMissingHandler(error: SendEvent): never {
     this.#stopIfError(this.#errors.stormNote);
-    const request = Journal.of(runOfEvents(this.#events)).requestOf(error);
+    const request = MessageIndex.of(runOfEvents(this.#events)).requestOf(error);
     this.#stop(
       createStoppedRun(
         `${error.src} has no handler for “${request && bodyField(request, "type")}”.`,

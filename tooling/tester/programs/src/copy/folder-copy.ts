@@ -15,7 +15,7 @@ import { createCopyRoot } from "@gossip-glomers/host/files/copy-roots";
 import { isWithin } from "@gossip-glomers/host/files/project-files";
 import { ifAccessible } from "@gossip-glomers/trace/file-system";
 import { trySymlink } from "@gossip-glomers/trace/store";
-import { type Listing, listAll, listOriginals } from "./list-folder.ts";
+import { type FolderContents, listAll, listOriginals } from "./list-folder.ts";
 
 /** Without `EXCL`, Node truncates each new file, which is slower. */
 const COPY_MODE = constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE;
@@ -35,7 +35,7 @@ export interface FolderCopy {
 interface IdleCopy {
   readonly root: string;
   /** The user's files of which the copy has an intact version. It contains nothing else. */
-  readonly originals: Listing;
+  readonly originals: FolderContents;
 }
 
 /** The copies that no run is using. Updating one is much quicker than making another. */
@@ -76,11 +76,11 @@ export async function copyFolder(plan: CopyPlan, root: string): Promise<string> 
 }
 
 /** Returns the entries of `listing` that are absent from `other`, or differ there. */
-function findChanges(listing: Listing, other: Listing): Listing {
+function findChanges(listing: FolderContents, other: FolderContents): FolderContents {
   return new Map(listing.entries().filter(([path, { stamp }]) => other.get(path)?.stamp !== stamp));
 }
 
-async function createEntries(entries: Listing, root: string): Promise<void> {
+async function createEntries(entries: FolderContents, root: string): Promise<void> {
   let copying: Promise<void>[] = [];
   for (const [path, entry] of entries) {
     const copy = join(root, path);
@@ -106,7 +106,7 @@ async function copyWithTime(original: string, copy: string, mtimeMs: number): Pr
   }
 }
 
-function moveFiles(entries: Listing, source: string, target: string): void {
+function moveFiles(entries: FolderContents, source: string, target: string): void {
   for (const [path, { kind }] of entries) {
     if (kind !== "file" || !isWithin(path, source)) continue;
     const destination = join(target, relative(source, path));

@@ -34,7 +34,7 @@ export type Entry = { readonly stamp: string } & (
 );
 
 /** Keyed by absolute path. A folder precedes its entries. */
-export type Listing = ReadonlyMap<string, Entry>;
+export type FolderContents = ReadonlyMap<string, Entry>;
 
 /**
  * The stamp omits a folder's permissions, so that an update never replaces a folder whose entries it keeps.
@@ -56,7 +56,7 @@ const NOTHING: PathContents = { entries: [], children: [] };
 type Entries = AsyncIterable<readonly [string, Entry]>;
 
 /** Lists the entries of a copy by their original paths, including the links around it. */
-export async function listOriginals({ folder, omitted }: CopyPlan): Promise<Listing> {
+export async function listOriginals({ folder, omitted }: CopyPlan): Promise<FolderContents> {
   const contents = walk([folder], async (path) => (omitted.has(path) ? NOTHING : readOriginal(path, folder)));
   const listing = new Map([...listSurroundings(folder), ...(await Array.fromAsync(contents))]);
   // The copy's root stands for `/`, and exists already.
@@ -70,7 +70,7 @@ export function walkOriginals(top: string, project: string): Entries {
 }
 
 /** Lists everything below `root`, without following links. */
-export async function listAll(root: string): Promise<Listing> {
+export async function listAll(root: string): Promise<FolderContents> {
   return new Map(await Array.fromAsync(walk(await listChildren(root), readCopy)));
 }
 
@@ -211,7 +211,7 @@ function readLinkedData(target: string): Entry | undefined {
 }
 
 /** Lists `folder` and the folders above it, and a link to each of their other entries. */
-function listSurroundings(folder: string): Listing {
+function listSurroundings(folder: string): FolderContents {
   const listing = new Map<string, Entry>();
   for (const child of listAncestors(folder).slice(0, -1).toReversed()) {
     for (const name of listNames(dirname(child))) {

@@ -16,7 +16,7 @@ export const LIMITS = { entries: 20_000, bytes: 500 * 2 ** 20 } as const;
 type Unit = keyof typeof LIMITS;
 
 /** A file or folder that the copy contains or omits as a whole. */
-interface Candidate extends Record<Unit, number> {
+interface OmittableEntry extends Record<Unit, number> {
   readonly path: string;
   /** The files in it that exceed the limit on their own. They are always omitted, and do not count. */
   readonly hugeFiles: string[];
@@ -46,7 +46,7 @@ export async function planCopy(
 ): Promise<CopyPlan> {
   const targets = programPaths.map((path) => ifAccessible(() => realpathSync(path)) ?? path);
   const requiredPaths = [directory, ...programPaths, ...targets];
-  const candidates: Candidate[] = [];
+  const candidates: OmittableEntry[] = [];
   const omittedDataFiles: string[] = [];
 
   const paths = [folder];
@@ -96,11 +96,11 @@ function listDataFiles(folder: string): readonly string[] {
  * Counts the entries and bytes at and below `path`. Stops once a limit is exceeded, so that a huge folder
  * takes no longer.
  */
-async function measure(path: string, project: string): Promise<Candidate> {
+async function measure(path: string, project: string): Promise<OmittableEntry> {
   const stamp = `${path} ${statIfPresent(path)?.mtimeMs}`;
   const oversized = { path, entries: Infinity, bytes: Infinity, hugeFiles: [] };
   if (oversizedFolders.has(stamp)) return oversized;
-  const candidate: Candidate = { path, entries: 0, bytes: 0, hugeFiles: [] };
+  const candidate: OmittableEntry = { path, entries: 0, bytes: 0, hugeFiles: [] };
   for await (const [file, entry] of walkOriginals(path, project)) {
     const bytes = entry.kind === "file" ? entry.bytes : 0;
     if (bytes > LIMITS.bytes) candidate.hugeFiles.push(file);
@@ -114,8 +114,8 @@ async function measure(path: string, project: string): Promise<Candidate> {
 }
 
 /** Returns the smallest candidates that together stay within the limit. */
-function dropLargest(candidates: readonly Candidate[], unit: Unit): readonly Candidate[] {
-  const fitting: Candidate[] = [];
+function dropLargest(candidates: readonly OmittableEntry[], unit: Unit): readonly OmittableEntry[] {
+  const fitting: OmittableEntry[] = [];
   let total = 0;
   for (const candidate of candidates.toSorted((a, b) => a[unit] - b[unit])) {
     total += candidate[unit];

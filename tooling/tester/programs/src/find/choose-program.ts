@@ -28,9 +28,9 @@ import type { FolderContents } from "./discovery/find-programs.ts";
 import { type Goal, rateClaim, readClaim } from "./discovery/name-fit.ts";
 import {
   compareScores,
-  type Evidence,
   isNamedForGoal,
   isTemplateProgram,
+  type ProgramEvidence,
   type RankedProgram,
   rankPrograms,
 } from "./discovery/rank-programs.ts";
@@ -66,7 +66,7 @@ export interface ChosenProgram {
 export interface Guess {
   readonly candidate: Candidate;
   /** Why we guessed this program. Null if we found no evidence for any program. */
-  readonly evidence: Evidence | null;
+  readonly evidence: ProgramEvidence | null;
   /** Whether `glomers new` generated this node. If so, the guess cannot be wrong. */
   readonly isTemplate: boolean;
 }

@@ -9,7 +9,7 @@ import {
 import { createCrashedOutcome, parseTestArguments } from "@gossip-glomers/engine";
 import { assert, expect, it } from "vitest";
 import { createBuiltInTest } from "../run/test.ts";
-import { executePlan, type MadeAttempt, type Position, type Runner } from "./execute-plan.ts";
+import { executePlan, type MadeAttempt, type PlaceInPlan, type Runner } from "./execute-plan.ts";
 
 const TEST = createBuiltInTest(
   { kind: "function", server() {} },
@@ -22,7 +22,7 @@ async function retry(first: Conditions, facts: AttemptFacts) {
   let trace: WeakRef<object> | undefined;
   const observed = { isFreed: false, isSaved: false };
 
-  function createAttempt({ planned }: Position, conditions: Conditions, facts: AttemptFacts): MadeAttempt {
+  function createAttempt({ planned }: PlaceInPlan, conditions: Conditions, facts: AttemptFacts): MadeAttempt {
     const outcome = createCrashedOutcome([{ kind: "log", at: 0, node: "n0", line: "" }], "too much");
     trace ??= new WeakRef(outcome.events);
     const run = { ...TEST, outcome, again: "", machineLoad: null, omitsSourceLines: false, files: [] };

@@ -6,7 +6,7 @@
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import type { Attempt, Cause, PlannedRun } from "@gossip-glomers/challenges";
+import type { Attempt, PlannedRun, RetryCause } from "@gossip-glomers/challenges";
 import { createCrashedOutcome } from "@gossip-glomers/engine";
 import type { ResultFinding } from "@gossip-glomers/report/terminal";
 import { describeRun } from "../result/describe-run.ts";
@@ -23,7 +23,7 @@ export interface RunAttempt extends UnsavedRun, Attempt {
  * After a retry for one of these causes, the retry's result replaces the failure. After any other retry, the
  * original failure may still decide the verdict, and its report then needs the trace.
  */
-const ABANDONING_CAUSES: readonly Cause[] = ["budget", "storm experiment", "overlap", "load"];
+const ABANDONING_CAUSES: readonly RetryCause[] = ["budget", "storm experiment", "overlap", "load"];
 
 /**
  * Whether to abandon the failed attempt. Extra tests are kept, because their traces are small. An attempt

@@ -40,15 +40,15 @@ export interface ExecutedRun extends MadeAttempt {
 }
 
 /** A planned run, and the runs that preceded it in the same part. */
-export interface Position {
+export interface PlaceInPlan {
   readonly planned: PlannedRun;
   readonly earlier: readonly ExecutedRun[];
 }
 
 /** Runs and retries one part's tests, in either virtual or real time. */
 export interface Runner {
-  begin(position: Position, conditions: Conditions): Promise<MadeAttempt>;
-  repeat(position: Position, request: Repeat<MadeAttempt>): Promise<MadeAttempt>;
+  begin(position: PlaceInPlan, conditions: Conditions): Promise<MadeAttempt>;
+  repeat(position: PlaceInPlan, request: Repeat<MadeAttempt>): Promise<MadeAttempt>;
   /** Cancels any runs that were started ahead of their turn. */
   close(): Promise<void>;
 }
@@ -63,20 +63,20 @@ export interface PlanSettings {
    * Returns the runner for this run. Null if the program cannot run on `conditions.clock` (virtual or real
    * time).
    */
-  openRunner(position: Position, conditions: Conditions): Promise<Runner | null>;
+  openRunner(position: PlaceInPlan, conditions: Conditions): Promise<Runner | null>;
   readonly directory: string;
   readonly signal: AbortSignal;
   /** Prints a line for the user. */
   notify(line: string): void;
 }
 
-export interface Execution {
+export interface PlanOutcome {
   /** The deciding attempt of each run. After an interruption, the last run is incomplete. */
   readonly runs: readonly ExecutedRun[];
   readonly hasPartMoved: boolean;
 }
 
-export async function executePlan(settings: PlanSettings): Promise<Execution> {
+export async function executePlan(settings: PlanSettings): Promise<PlanOutcome> {
   const { part, plan, signal } = settings;
   const runs: ExecutedRun[] = [];
   let { conditions, moved: partMove = null } = settings;
@@ -110,7 +110,7 @@ export async function executePlan(settings: PlanSettings): Promise<Execution> {
 
 async function executeRun(
   settings: PlanSettings,
-  position: Position,
+  position: PlaceInPlan,
   conditions: Conditions,
 ): Promise<Settlement<MadeAttempt>> {
   const runner = await settings.openRunner(position, conditions);
@@ -134,7 +134,7 @@ async function executeRun(
 
 async function repeatRun(
   settings: PlanSettings,
-  position: Position,
+  position: PlaceInPlan,
   request: Repeat<MadeAttempt>,
 ): Promise<MadeAttempt> {
   const { conditions, failed } = request;
@@ -168,7 +168,7 @@ function findMove({ replaced }: Settlement<MadeAttempt>, directory: string): Mov
   };
 }
 
-function announceMove({ notify }: PlanSettings, { planned, earlier }: Position, move: MoveReason): void {
+function announceMove({ notify }: PlanSettings, { planned, earlier }: PlaceInPlan, move: MoveReason): void {
   const subject = doesPartMove(move.cause, earlier.length === 0)
     ? "This part"
     : `The ${nameRun(planned.name)}`;

@@ -5,9 +5,9 @@
 import {
   type Attempt,
   type Attempts,
-  type Cause,
   type Conditions,
   nameRun,
+  type RetryCause,
   type RunName,
   type Settlement,
   settle,
@@ -15,7 +15,7 @@ import {
 
 /** A retry that the rules request. */
 export interface Repeat<A extends Attempt> {
-  readonly cause: Cause;
+  readonly cause: RetryCause;
   readonly conditions: Conditions;
   /** The attempt that currently decides the result. */
   readonly failed: A;
@@ -40,7 +40,7 @@ export async function makeAttempts<A extends Attempt>(
 }
 
 /** Returns the notice for a retry that must wait until the other parts have ended. */
-export function describeRepeatAlone(run: RunName, cause: Cause): string {
+export function describeRepeatAlone(run: RunName, cause: RetryCause): string {
   const circumstance = cause === "load" ? "The machine was too busy for" : "Other parts ran in parallel with";
   return `${circumstance} the ${nameRun(run)}. Rerunning it alone.`;
 }

@@ -24,7 +24,7 @@ import { extractScript, getRun } from "../shrink/extract-script.ts";
 import type { Executor } from "./create-executor.ts";
 import { isShortened, withEarlyEnd } from "./early-end.ts";
 import { EarlyRuns } from "./early-runs.ts";
-import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
+import type { MadeAttempt, PlaceInPlan, Runner } from "./execute-plan.ts";
 
 /**
  * The gap between requests in `repeatOneAtATime`. At 1 ms per message, a request and all its effects finish
@@ -54,7 +54,7 @@ export function createVirtualRunner(
     void runs.cancel();
   }
 
-  async function begin({ planned, earlier }: Position, conditions: Conditions): Promise<MadeAttempt> {
+  async function begin({ planned, earlier }: PlaceInPlan, conditions: Conditions): Promise<MadeAttempt> {
     const { hasBudget } = conditions;
     // Start the `ahead` run only after the first test, because most failures appear in that test.
     if (ahead !== undefined && !isClosed && planned.kind === "extra" && earlier.length > 0)

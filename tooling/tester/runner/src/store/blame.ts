@@ -10,17 +10,23 @@ import type { Finding, Phrase } from "@gossip-glomers/diagnostics";
 export function findBlamedNode([finding]: readonly Finding[], nodes: readonly string[]): string | null {
   if (finding === undefined) return null;
   const { steps, phrases } = finding.story;
-  const subjects = phrases.because.map(findSubject);
+  const namedNodes = phrases.because.map(findNodeParam);
   const step =
     steps.find(({ isRootCause }) => isRootCause === true) ?? steps.find(({ isWrong }) => isWrong === true);
   // If the step is a message sent to `finding.node`, blame that receiver. It mishandled a correct message.
   const isReceiverAtFault = step?.arrives !== undefined && step.to !== undefined && step.to === finding.node;
   // Never blame a service. If a service sent the message, blame the receiving node instead.
-  const suspects = [...subjects, isReceiverAtFault ? step.to : undefined, step?.node, step?.to, finding.node];
+  const suspects = [
+    ...namedNodes,
+    isReceiverAtFault ? step.to : undefined,
+    step?.node,
+    step?.to,
+    finding.node,
+  ];
   return suspects.find((name) => name !== undefined && nodes.includes(name)) ?? null;
 }
 
-function findSubject({ params }: Phrase): string | undefined {
+function findNodeParam({ params }: Phrase): string | undefined {
   const hasNode = typeof params === "object" && params !== null && "node" in params;
   return hasNode && typeof params.node === "string" ? params.node : undefined;
 }

@@ -1,5 +1,5 @@
 /** Holds a workload's source files, for mapping errors to lines. */
-import type { Locate, PartPath, SourceLocation } from "@gossip-glomers/engine/data";
+import type { DefinitionPath, Locate, SourceLocation } from "@gossip-glomers/engine/data";
 import { displayPath } from "@gossip-glomers/host/files/display-path";
 import type { MappedCode } from "@gossip-glomers/javascript/compile/source-map";
 import { parseStack } from "@gossip-glomers/trace";
@@ -62,7 +62,7 @@ export class Sources {
    * Finds the line that defines a workload property, such as `model.step`. Searches for `model` first, then
    * for `step` from that line on. If a key is missing or defined elsewhere, returns its parent's line.
    */
-  #locatePart(path: string, part: PartPath): SourceLocation {
+  #locatePart(path: string, part: DefinitionPath): SourceLocation {
     const lines = this.#linesByPath.get(path) ?? [];
     const findFrom = (start: number, pattern: RegExp): number =>
       lines.findIndex(

@@ -19,7 +19,7 @@ export type Surroundings = Pick<Context, "directory" | "entryPoint" | "env" | "o
  * - `create`: create a node with `glomers new`.
  * - `name program`: pass `--bin`, because we neither found a program nor know which template to use.
  */
-export type Step = {
+export type NextAction = {
   readonly part: Part;
 } & (
   | { readonly kind: "stay"; readonly words: readonly string[] }
@@ -28,7 +28,7 @@ export type Step = {
   | { readonly kind: "name program" }
 );
 
-export function formatStep(step: Step, context: Surroundings): string {
+export function formatStep(step: NextAction, context: Surroundings): string {
   switch (step.kind) {
     case "stay":
       return formatCommand(getCliName(), [...listPartArguments(step.part, context), ...step.words]);
@@ -72,7 +72,7 @@ function listPartArguments(part: Part, { output }: Surroundings): readonly strin
 }
 
 export function listCreateArguments(
-  { part, folder, template }: Extract<Step, { kind: "create" }>,
+  { part, folder, template }: Extract<NextAction, { kind: "create" }>,
   { directory }: Surroundings,
 ): readonly string[] {
   const templateArgs = template === "library" ? ["--library"] : ["--lang", template];

@@ -1,6 +1,6 @@
 /**
  * Plans how the user moves on to another part: by staying in this folder, entering another, or creating a
- * node. `format-step.ts` turns the resulting `Step` into a command.
+ * node. `format-step.ts` turns the resulting `NextAction` into a command.
  */
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -17,7 +17,7 @@ import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts"
 import { isInWorkspace } from "../assign/workspace.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { findNextPart } from "./course-order.ts";
-import { formatStep, type Step, type Surroundings } from "./format-step.ts";
+import { formatStep, type NextAction, type Surroundings } from "./format-step.ts";
 
 /** A part, and the command that starts it. */
 export interface NextStep {
@@ -56,7 +56,7 @@ export function planStep(
   program: Pick<BuiltProgram, "entry" | "origin" | "path">,
   shared: SharedArguments,
   context: Surroundings,
-): Step {
+): NextAction {
   const words = listStayArguments(passed, next, program, shared, context);
   return words === null ? planStart(next, program.path, context) : { kind: "stay", part: next, words };
 }
@@ -125,7 +125,7 @@ export function locateNodeFolder(part: Part, oldProgram: string, { directory }: 
  *
  * @param program - the absolute path of another node. A new node uses the same language.
  */
-export function planStart(part: Part, program: string, context: Surroundings): Step {
+export function planStart(part: Part, program: string, context: Surroundings): NextAction {
   const folder = locateNodeFolder(part, program, context);
   if (findTemplateLanguage(folder) !== null) return { kind: "enter", part, folder };
   const repository = findRepository(context.directory);

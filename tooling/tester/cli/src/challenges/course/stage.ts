@@ -14,7 +14,7 @@ import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts"
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import { sortByPart } from "../run/tabulate.ts";
 import { COURSE, toOfficialPart } from "./course-order.ts";
-import type { Step } from "./format-step.ts";
+import type { NextAction } from "./format-step.ts";
 import { getSharedArguments, planStep } from "./next-step.ts";
 import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "./route.ts";
 
@@ -29,14 +29,14 @@ export interface Stage {
   /** Whether the round has passed, and all later parts are solved. */
   readonly isAtEnd: boolean;
   /** Null if the round has not passed, or if no later part remains. */
-  readonly nextStep: Step | null;
+  readonly nextStep: NextAction | null;
   /**
    * How to skip ahead to a part without performance limits. Set only if the current or next part has such
    * limits.
    */
-  readonly skipStep: Step | null;
+  readonly skipStep: NextAction | null;
   /** How to return to the earliest part that the user has left unsolved. Only parts before `part` count. */
-  readonly backStep: Step | null;
+  readonly backStep: NextAction | null;
 }
 
 interface WatchedPart {
@@ -64,7 +64,7 @@ export async function readStage(
   const route = planRoute(laterParts);
   const firstUnsolvedEarlier = COURSE.slice(0, COURSE.indexOf(part)).find((other) => !solved.includes(other));
   const firstWithoutLimits = hasLimits(part) ? laterParts.find((other) => !hasLimits(other)) : undefined;
-  function planStepTo(next: Part | undefined): Step | null {
+  function planStepTo(next: Part | undefined): NextAction | null {
     if (next === undefined) return null;
     try {
       return planStep(part, next, { entry, origin, path }, getSharedArguments(options), context);

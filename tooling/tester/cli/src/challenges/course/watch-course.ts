@@ -12,7 +12,7 @@ import { type WatchedCommand, watchAndRepeat } from "../../watch/watch.ts";
 import type { ProgramTable } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { HINT_COUNT, renderHintText, renderLastHintNote, renderTaskText } from "../print/render-task.ts";
-import { formatCommandIn, formatStep, listCreateArguments, type Step } from "./format-step.ts";
+import { formatCommandIn, formatStep, listCreateArguments, type NextAction } from "./format-step.ts";
 import { getSharedArguments } from "./next-step.ts";
 import { renderCourseList } from "./render-course.ts";
 import { type Key, renderPrompt, renderStage } from "./render-stage.ts";
@@ -58,7 +58,7 @@ class CourseWatch {
   readonly #hintCounts = new Map<string, number>();
   /** The user's position in the course after the latest round. */
   #stage: Stage | null = null;
-  #chosenStep: Step | null = null;
+  #chosenStep: NextAction | null = null;
 
   constructor(table: ProgramTable, options: ChallengesOptions, tools: CourseTools, context: Context) {
     this.#table = table;
@@ -164,7 +164,7 @@ class CourseWatch {
     return null;
   }
 
-  async #takeStep(step: Step): Promise<Effect> {
+  async #takeStep(step: NextAction): Promise<Effect> {
     const { output } = this.#context;
     if (step.kind === "name program") {
       const advice = `Challenge ${step.part.id} needs another program. Quit, and name it:`;

@@ -15,7 +15,7 @@ import type { Context } from "../../terminal/context.ts";
 import { getRequiredOptions, listSweepOffers, type SweepOffer } from "../../terminal/sweep-offer.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import { findLastMissedPart, toOfficialPart } from "../course/course-order.ts";
-import type { Step } from "../course/format-step.ts";
+import type { NextAction } from "../course/format-step.ts";
 import {
   getSharedArguments,
   type NextStep,
@@ -43,9 +43,9 @@ export interface CoursePosition {
   /** Null unless the output is a terminal. */
   readonly solved: readonly Part[] | null;
   /** Null if no later part is left to solve. */
-  readonly next: Step | null;
+  readonly next: NextAction | null;
   /** How to skip `next`. Set only if that part has performance limits, which makes it optional. */
-  readonly skip: Step | null;
+  readonly skip: NextAction | null;
 }
 
 /**
@@ -77,7 +77,7 @@ function locateInCourse(
   context: Context,
 ): CoursePosition {
   const { next, afterLimits } = planRoute(listOpenLaterParts(last, program.path, options.store, context));
-  const planStepTo = (part: Part | undefined): Step | null =>
+  const planStepTo = (part: Part | undefined): NextAction | null =>
     part === undefined ? null : planStep(last, part, program, getSharedArguments(options), context);
   const justPassed = isFullTest(options) ? parts : [];
   const showsProgress = context.output.interactive;

@@ -1,4 +1,4 @@
-import { type Cause, type Evidence, PARTS } from "@gossip-glomers/challenges";
+import { type Evidence, PARTS, type RetryCause } from "@gossip-glomers/challenges";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Interruption } from "../../terminal/interruption.ts";
 import { createRecordedOutput } from "../../terminal/recorded-output.fixture.ts";
@@ -96,7 +96,7 @@ it("the error is printed for a challenge without a report", async () => {
   expect((await run(["1"], new Error("it was killed"))).out).toMatch(/✗ 1 +0\.0 s {3}it was killed\n/);
 });
 
-it.each<[Cause, string]>([
+it.each<[RetryCause, string]>([
   ["load", "incorrect behaviour, on a busy machine"],
   ["old files", "incorrect behaviour; the reason"],
   ["unsupported feature", "the reason"],

@@ -1,10 +1,10 @@
-import type { Attempt, AttemptFacts, Cause, Conditions } from "./attempt.ts";
+import type { Attempt, AttemptFacts, Conditions, RetryCause } from "./attempt.ts";
 import { type Attempts, type Settlement, settle } from "./settle.ts";
 
 export interface Played extends Settlement<Attempt> {
   readonly attempts: Attempts<Attempt>;
   /** For each attempt but the first, its cause and the attempt that counted before it. */
-  readonly requests: readonly { readonly cause: Cause; readonly failed: Attempt }[];
+  readonly requests: readonly { readonly cause: RetryCause; readonly failed: Attempt }[];
 }
 
 /** More than the table has rules, so that a test of an endless sequence ends. */

@@ -22,7 +22,7 @@ import {
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
 import type { CompletedCall } from "../run/completed-call.ts";
 import { type Cluster, findClient, type LostWrite, listFinalCalls } from "./final-phase.ts";
-import { listSteps, type Step } from "./transaction-steps.ts";
+import { type KeyAndValue, listSteps } from "./transaction-steps.ts";
 
 /**
  * We treat two writes as concurrent if they are closer together than this. Virtual time may stand still
@@ -31,7 +31,7 @@ import { listSteps, type Step } from "./transaction-steps.ts";
  */
 const MIN_WRITE_DISTANCE_NS: Nanoseconds = 1000;
 
-export interface Write extends Step {
+export interface Write extends KeyAndValue {
   readonly call: CompletedCall;
 }
 
@@ -56,7 +56,7 @@ export class MainWrites {
   /**
    * Checks whether the reading node acknowledged both the returned value and a newer write to the same key.
    */
-  findLostOwnWrite(reader: CompletedCall, read: Step): LostWrite | undefined {
+  findLostOwnWrite(reader: CompletedCall, read: KeyAndValue): LostWrite | undefined {
     const node = this.#findNode(reader);
     const isAcknowledgedByReader = (write: Write): boolean =>
       isAcknowledged(write) && this.#findNode(write.call) === node;
@@ -73,7 +73,7 @@ export class MainWrites {
    * Checks whether a read returned a value that `overwrite`, a write of the final phase, should have
    * replaced.
    */
-  findLostOverwrite(read: Step, overwrite: Write): LostWrite | undefined {
+  findLostOverwrite(read: KeyAndValue, overwrite: Write): LostWrite | undefined {
     const older = this.#listSources(read).at(-1);
     if (older === undefined || !this.#isCertainlyNewer(overwrite, older)) return undefined;
     const earlierReads = listFinalCalls(this.#history).filter(
@@ -105,7 +105,7 @@ export class MainWrites {
    * Lists the writes of the value that a read returned. There may be several, because a script can repeat a
    * value.
    */
-  #listSources(read: Step): readonly Write[] {
+  #listSources(read: KeyAndValue): readonly Write[] {
     return this.#listWrites(read.key).filter(({ value }) => isSameDatum(value, read.value));
   }
 
@@ -138,7 +138,7 @@ function isAcknowledged({ call }: Write): boolean {
   return call.completion.type === "ok";
 }
 
-function isSameStep(a: Step, b: Step): boolean {
+function isSameStep(a: KeyAndValue, b: KeyAndValue): boolean {
   return isSameDatum(a.key, b.key) && isSameDatum(a.value, b.value);
 }
 

@@ -16,7 +16,7 @@ import {
   type ReplicaRead,
 } from "./final-phase.ts";
 import { MainWrites, type Write } from "./lost-writes.ts";
-import { listSteps, type Step } from "./transaction-steps.ts";
+import { type KeyAndValue, listSteps } from "./transaction-steps.ts";
 
 /**
  * Returns a check for reads that miss an acknowledged write. A read must return the latest write of the final
@@ -31,7 +31,7 @@ export function inspectFinalReads(
     .filter(({ completion }) => completion.type === "ok")
     .flatMap((call) => listSteps(call.invocation, "write").map((step): Write => ({ ...step, call })));
 
-  function inspectRead(reader: CompletedCall, read: Step): Omission | undefined {
+  function inspectRead(reader: CompletedCall, read: KeyAndValue): Omission | undefined {
     const { key, value } = read;
     const earlierWrites = finalWrites.filter(
       (write) => isSameDatum(write.key, key) && write.call.completion.index < reader.invocation.index,
@@ -63,7 +63,7 @@ export function inspectFinalReads(
  * once.
  */
 export function findDivergedKeys(history: readonly Operation[]): readonly Divergence[] {
-  const firstReads = new Map<Identity, CompletedCall & Step>();
+  const firstReads = new Map<Identity, CompletedCall & KeyAndValue>();
   const divergences = new Map<Identity, Divergence>();
   const getWriters = lazily(() => indexWriters(history));
   for (const call of listFirstReads(history)) {
@@ -110,7 +110,7 @@ function indexWriters(history: readonly Operation[]): ReadonlyMap<Identity, Call
   return writers;
 }
 
-function withWrite(writers: ReadonlyMap<Identity, Call>, read: CompletedCall & Step): ReplicaRead {
+function withWrite(writers: ReadonlyMap<Identity, Call>, read: CompletedCall & KeyAndValue): ReplicaRead {
   const latest = elementsOf(read.value).at(-1) ?? null;
   const call = writers.get(identityOf([read.key, latest]));
   const write = call?.completion ? { invocation: call.invocation, completion: call.completion } : undefined;

@@ -13,8 +13,8 @@
 import {
   findLastExchange,
   findOutcome,
-  Journal,
   listCrashes,
+  MessageIndex,
   type Nanoseconds,
   type NodeFaultEvent,
   type Operation,
@@ -70,7 +70,7 @@ export function findStallEffects(
   // Skip duplicate replies. A second reply counts as late even on an idle machine.
   const lateReplies = [...delayedByLoad].filter((event) => {
     const request = findLateRequest(run, event)?.request;
-    return request === undefined || Journal.of(run).replyTo(request) === undefined;
+    return request === undefined || MessageIndex.of(run).replyTo(request) === undefined;
   });
   if (lateness === 0) return { lateReplies, timeouts: [] };
 

@@ -16,9 +16,9 @@ import {
   involvesClient,
   isClient,
   isInForce,
-  Journal,
   listReactions,
   listStops,
+  MessageIndex,
   type Nanoseconds,
   type Operation,
   perRun,
@@ -105,14 +105,14 @@ export function mayLackReply(run: Run, op: Operation): boolean {
 
 /** Finds the nodes that stopped replying. Each node appears at most once. */
 const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const silences: Silence[] = [];
   const askedAgainAt = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
   for (const [node, received] of Map.groupBy(clientRequests(run), (request) => request.node)) {
     const lastReply = findLastReply(run, node, received);
     const requests = received.filter(({ request, isInterrupted }) => {
-      const isAfterLastReply = lastReply === null || journal.arrivalPosition(request) > lastReply;
-      return isAfterLastReply && !isInterrupted && journal.isRequest(request);
+      const isAfterLastReply = lastReply === null || messageIndex.arrivalPosition(request) > lastReply;
+      return isAfterLastReply && !isInterrupted && messageIndex.isRequest(request);
     });
     const [first] = requests;
     // Require a client timeout. Otherwise the node may just have been busy when the run ended.
@@ -155,7 +155,7 @@ function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean
     .filter(({ at }) => at >= request.at)
     .find(({ message }) => message.src === node || message.dest === node);
   if (loss === undefined) return false;
-  const sent = Journal.of(run).sentBy(node);
+  const sent = MessageIndex.of(run).sentBy(node);
   return sent.some(({ at, dest }) => at > loss.at && !isClient(dest));
 }
 
@@ -225,9 +225,9 @@ function wasStopped(run: Run, request: ClientRequest): boolean {
  * contact counts, because we cannot tell which messages belong to this request.
  */
 function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const { node, at, until } = request;
-  const sent = journal.sentDuring(node, at - MAX_PEER_WAIT_NS, until + MAX_KILL_DELAY_NS);
+  const sent = messageIndex.sentDuring(node, at - MAX_PEER_WAIT_NS, until + MAX_KILL_DELAY_NS);
   const rpcs = sent.filter((message) => !involvesClient(message));
   if (rpcs.length === 0) return false;
 

@@ -13,7 +13,7 @@ import {
   clientRequests,
   findOutcome,
   isClient,
-  Journal,
+  MessageIndex,
   perRun,
   type Run,
   type SendEvent,
@@ -55,7 +55,7 @@ export function findWorkingType(run: Run, type: string): string | undefined {
  * no second request type to compare with, and nodes written for a different workload.
  */
 export function hasAnsweredOnlyInit(run: Run, node: string): boolean {
-  const sent = Journal.of(run).sentBy(node);
+  const sent = MessageIndex.of(run).sentBy(node);
   const isReply = ({ dest }: SendEvent) => isClient(dest);
   return sent.some(isReply) && sent.every((message) => !isReply(message) || typeOf(message) === "init_ok");
 }

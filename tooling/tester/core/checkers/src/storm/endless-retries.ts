@@ -15,7 +15,7 @@
 import {
   fingerprintMessage,
   isBetweenNodes,
-  Journal,
+  MessageIndex,
   maxBy,
   type Nanoseconds,
   type Run,
@@ -54,16 +54,16 @@ export interface EndlessRetries {
 
 /** @param sample - the last messages between nodes */
 export function findEndlessRetries(run: Run, sample: readonly SendEvent[]): EndlessRetries | null {
-  // Most runs end without traffic. Skip the journal for those, because it is costly to build.
+  // Most runs end without traffic. Skip the message index for those, because it is costly to build.
   if (sample.length === 0) return null;
-  const journal = Journal.of(run);
-  const finalRequests = sample.filter((message) => journal.isRequest(message));
+  const messageIndex = MessageIndex.of(run);
+  const finalRequests = sample.filter((message) => messageIndex.isRequest(message));
   for (const [type, requests] of Map.groupBy(finalRequests, typeOf)) {
     const requestsByLink = Map.groupBy(requests, ({ src, dest }) => `${src} ${dest}`);
     const onBusiestLink = maxBy([...requestsByLink.values()], ({ length }) => length)?.[0];
     if (onBusiestLink === undefined || isEverAnswered(run, type)) continue;
     const { src, dest } = onBusiestLink;
-    const sent = journal.sentOnLink(src, dest).filter((message) => typeOf(message) === type);
+    const sent = messageIndex.sentOnLink(src, dest).filter((message) => typeOf(message) === type);
     const retries = examineLink(run, sent);
     if (retries !== null) return retries;
   }
@@ -73,7 +73,7 @@ export function findEndlessRetries(run: Run, sample: readonly SendEvent[]): Endl
 function isEverAnswered(run: Run, type: string): boolean {
   for (const message of run.messages.values()) {
     if (typeOf(message) !== type || !isBetweenNodes(message)) continue;
-    if (Journal.of(run).replyTo(message) !== undefined) return true;
+    if (MessageIndex.of(run).replyTo(message) !== undefined) return true;
   }
   return false;
 }

@@ -1,5 +1,5 @@
 /** Detects a retry loop that ignores acknowledgements. It never ends, so the engine stops the run. */
-import { isService, Journal, type Run, type SendEvent, typeOf } from "@gossip-glomers/trace";
+import { isService, MessageIndex, type Run, type SendEvent, typeOf } from "@gossip-glomers/trace";
 import { countRequestsWithSameFields, MIN_REPEATS } from "./endless-exchange.ts";
 import { findStorm, type Repetition } from "./storm.ts";
 
@@ -20,21 +20,26 @@ export function findIgnoredAcknowledgements(
   run: Run,
   repetition: Repetition,
 ): { readonly type: string; readonly count: number } | undefined {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const { first, copies } = repetition;
-  const replies = listRepliesToCopies(journal, repetition);
+  const replies = listRepliesToCopies(messageIndex, repetition);
   const [firstReply] = replies;
   // It is normal to retry after an error, and to poll a service.
   if (firstReply === undefined || typeOf(firstReply) === "error" || isService(first.dest)) return undefined;
   const type = typeOf(firstReply);
-  const lastSent = journal.sendPosition(copies.at(-1) ?? first);
-  const acks = replies.filter((reply) => typeOf(reply) === type && journal.arrivalPosition(reply) < lastSent);
+  const lastSent = messageIndex.sendPosition(copies.at(-1) ?? first);
+  const acks = replies.filter(
+    (reply) => typeOf(reply) === type && messageIndex.arrivalPosition(reply) < lastSent,
+  );
   return acks.length < MIN_REPEATS ? undefined : { type, count: acks.length };
 }
 
-export function listRepliesToCopies(journal: Journal, { copies }: Repetition): readonly SendEvent[] {
+export function listRepliesToCopies(
+  messageIndex: MessageIndex,
+  { copies }: Repetition,
+): readonly SendEvent[] {
   return copies
-    .flatMap((copy) => journal.replyTo(copy) ?? [])
-    .filter((reply) => journal.isReply(reply))
+    .flatMap((copy) => messageIndex.replyTo(copy) ?? [])
+    .filter((reply) => messageIndex.isReply(reply))
     .sort((a, b) => a.id - b.id);
 }

@@ -20,7 +20,7 @@ import {
   fingerprintMessage,
   involvesClient,
   isClient,
-  Journal,
+  MessageIndex,
   matchCopiesOf,
   type Nanoseconds,
   perRun,
@@ -230,7 +230,7 @@ export function isCirculating({ first, comesBack }: Repetition): boolean {
 }
 
 function findMostRepeated(run: Run, traffic: readonly SendEvent[]): SendEvent | null {
-  const requests = traffic.filter((message) => !Journal.of(run).isReply(message));
+  const requests = traffic.filter((message) => !MessageIndex.of(run).isReply(message));
   const groups = Map.groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), fingerprintMessage).values();
   const [largestGroup] = [...groups].toSorted((a, b) => b.length - a.length);
   return largestGroup?.[0] ?? null;
@@ -238,11 +238,11 @@ function findMostRepeated(run: Run, traffic: readonly SendEvent[]): SendEvent | 
 
 /** Collects all copies of `sample` that have the same sender and receiver. */
 function traceRepetition(run: Run, sample: SendEvent): Repetition {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const isCopy = matchCopiesOf(sample);
-  const copies = journal.sentOnLink(sample.src, sample.dest).filter(isCopy);
+  const copies = messageIndex.sentOnLink(sample.src, sample.dest).filter(isCopy);
   const [first = sample] = copies;
-  const arrivals = journal.deliveriesTo(sample.src).map(({ message }) => message);
+  const arrivals = messageIndex.deliveriesTo(sample.src).map(({ message }) => message);
   const fromPeers = arrivals.filter(({ src }) => !isClient(src) && src !== sample.src);
   const received = fromPeers.filter(isCopy);
   return {
@@ -275,16 +275,16 @@ function arePolls(
   copies: readonly SendEvent[],
   received: readonly SendEvent[],
 ): boolean {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const isEmpty = !hasContent(run, first);
   const countReceipts = (position: number) =>
-    countBefore(received, (message) => journal.arrivalPosition(message), position);
+    countBefore(received, (message) => messageIndex.arrivalPosition(message), position);
   const polls = copies.filter((copy, index) => {
     const previous = copies[index - 1];
-    const reply = previous && journal.replyTo(previous);
+    const reply = previous && messageIndex.replyTo(previous);
     if (reply === undefined) return false;
-    const repliedAt = journal.arrivalPosition(reply);
-    const sentAt = journal.sendPosition(copy);
+    const repliedAt = messageIndex.arrivalPosition(reply);
+    const sentAt = messageIndex.sendPosition(copy);
     if (repliedAt > sentAt) return false;
     return isEmpty || countReceipts(repliedAt) === countReceipts(sentAt);
   });

@@ -12,7 +12,7 @@ import { operationRecord } from "../datum/operation-record.ts";
 import type { CheckOptions } from "../run/check-options.ts";
 import { selectVerdict, type Verdict } from "../verdict.ts";
 import { type Decision, decideModels, type UndecidedModel, type ViolatedModel } from "./decide.ts";
-import { analyzeLikeElle, type ElleAnalysis, emptyAnalysis, type Workload } from "./elle/analysis.ts";
+import { analyzeLikeElle, type DataType, type ElleAnalysis, emptyAnalysis } from "./elle/analysis.ts";
 import { listAppend } from "./elle/list-append/workload.ts";
 import { anomaliesProhibitedBy, modelsUnknownToElle, uncheckedModels } from "./elle/model/boundary.ts";
 import { isElleSound, mayHitQuirk } from "./elle/quirks.ts";
@@ -74,14 +74,14 @@ export function checkRwRegister(run: Run, options: TransactionOptions = {}): Tra
 
 /** A parsed history, and the models to check it against. */
 interface Task {
-  readonly workload: Workload;
+  readonly workload: DataType;
   readonly transactions: readonly Transaction[];
   readonly events: readonly number[];
   readonly models: readonly string[];
   readonly prohibited: ReadonlySet<string>;
 }
 
-function checkTransactions(workload: Workload, run: Run, options: TransactionOptions): TransactionVerdict {
+function checkTransactions(workload: DataType, run: Run, options: TransactionOptions): TransactionVerdict {
   const { consistencyModels: models = ["strict-serializable"], maelstromCompat = false } = options;
   const unknown = unknownModels(models);
   if (unknown.length > 0) return rejectUnknownModels(unknown);

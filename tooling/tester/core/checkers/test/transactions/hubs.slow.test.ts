@@ -2,7 +2,7 @@
 import { type Datum, keyword, type Operation, printEdn } from "@gossip-glomers/trace";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { analyzeLikeElle, type ElleAnalysis, type Workload } from "../../src/transactions/elle/analysis.ts";
+import { analyzeLikeElle, type DataType, type ElleAnalysis } from "../../src/transactions/elle/analysis.ts";
 import { type CycleReport, findCycles } from "../../src/transactions/elle/graph/cycle-kinds.ts";
 import { EdgeIndex } from "../../src/transactions/elle/graph/edge-index.ts";
 import { GraphBuilder, subgraph } from "../../src/transactions/elle/graph/graph.ts";
@@ -86,7 +86,7 @@ test("hubs change neither the kinds of cycles nor their lengths, and every repor
 });
 
 /** Overlapping transactions on two keys. Most reads return nil, and the others a key's first write. */
-function generateStaleHistory({ write }: Workload, seed: number): readonly Operation[] {
+function generateStaleHistory({ write }: DataType, seed: number): readonly Operation[] {
   const random = randomFrom(seed);
   const below = (bound: number): number => Math.floor(random() * bound);
   const firstWrites = new Map<number, number>();
@@ -110,7 +110,7 @@ function generateStaleHistory({ write }: Workload, seed: number): readonly Opera
   return timed(...intervals);
 }
 
-function analyze(workload: Workload, history: readonly Operation[], model: string) {
+function analyze(workload: DataType, history: readonly Operation[], model: string) {
   const { calls, events } = readTransactions(history, workload.write);
   const prohibited = anomaliesProhibitedBy([model]);
   const analysis: ElleAnalysis = analyzeLikeElle(workload, calls, events, prohibited);
@@ -129,8 +129,8 @@ function analyze(workload: Workload, history: readonly Operation[], model: strin
 
 test("hubs change neither a history's anomalies nor its two-transaction cycles", async () => {
   let hubCount = 0;
-  function withoutHubs(workload: Workload): Workload {
-    const inferDependencies: Workload["inferDependencies"] = (transactions, graph, anomalies) => {
+  function withoutHubs(workload: DataType): DataType {
+    const inferDependencies: DataType["inferDependencies"] = (transactions, graph, anomalies) => {
       graph.linkThroughHub = (readers, writers) => {
         hubCount++;
         linkEveryPair(graph, readers, writers);

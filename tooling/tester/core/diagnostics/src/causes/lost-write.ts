@@ -3,7 +3,7 @@
 import {
   type DropReason,
   isClient,
-  Journal,
+  MessageIndex,
   type Run,
   type SendEvent,
   senderOf,
@@ -44,7 +44,7 @@ export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostW
   // `classifyWrite` needs the request's arrival at `node`. That is unknown if the request went to a different
   // node.
   if (request.dest !== node) return undefined;
-  const fate = classifyWrite(run, write, { node, start: Journal.of(run).arrivalPosition(request), end });
+  const fate = classifyWrite(run, write, { node, start: MessageIndex.of(run).arrivalPosition(request), end });
   return (
     fate && { reader: node, fate, carriers: write.carriers, cause: describeFate(run, write, reading, fate) }
   );
@@ -68,7 +68,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
   if (fate.kind === "never-sent") {
     const reachedPeer = (message: SendEvent): boolean =>
       message.dest !== route.origin &&
-      Journal.of(run).arrivalPosition(message) < reading.handlerReplyPosition;
+      MessageIndex.of(run).arrivalPosition(message) < reading.handlerReplyPosition;
     const isPassedOn = carriers.isCertain && carriers.messages.some(reachedPeer);
     return addBlockedThreads(run, route.origin, {
       facts: [phrase("write-never-sent", { ...route, isPassedOn })],

@@ -3,7 +3,7 @@
  * replicated between nodes. Applies to the log and transaction workloads, where clients never write the same
  * value to a key twice.
  */
-import { type Datum, Journal, type Operation, type Run } from "@gossip-glomers/trace";
+import { type Datum, MessageIndex, type Operation, type Run } from "@gossip-glomers/trace";
 import { mayCarry } from "../evidence/carriers.ts";
 import { listHandlerCalls, listRoundTripPeers } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
@@ -29,7 +29,7 @@ export function explainMissedWrite(run: Run, missed: MissedWrite): CauseWithFaul
   const reading = findHandling(run, read);
   if (writing === null || reading === null) return undefined;
   // A read cannot be blamed for missing a write that no node had received yet.
-  if (Journal.of(run).arrivalPosition(writing.request) > reading.handlerReplyPosition) return undefined;
+  if (MessageIndex.of(run).arrivalPosition(writing.request) > reading.handlerReplyPosition) return undefined;
   if (listHandlerCalls(run, reading).length > 0) return explainServiceBackedRead(run, read, key);
 
   const restart = explainRestart(run, reading.node, write.time, read.time);
@@ -69,7 +69,7 @@ function explainFate(
   const handlerReply = reading.forwards.at(-1)?.reply;
   if (handlerReply && flow.mentionedIn(handlerReply).includes(written)) return undefined;
   // Do not blame replication if the handler queried the writer's node directly.
-  const askedAt = Journal.of(run).arrivalPosition(reading.request);
+  const askedAt = MessageIndex.of(run).arrivalPosition(reading.request);
   const asked = listRoundTripPeers(run, reading.node, askedAt, reading.handlerReplyPosition);
   if (asked.includes(writing.node)) return undefined;
   // The read arrived while the same node was still handling the write, so the read may miss the write.

@@ -12,7 +12,7 @@ import {
   exchangeOf,
   isClient,
   isKvService,
-  Journal,
+  MessageIndex,
   type Operation,
   type Run,
 } from "@gossip-glomers/trace";
@@ -129,16 +129,16 @@ function isSuccessfulNoOpCas(call: ServiceCall, read: ServiceCall): boolean {
 export function explainReadWithoutServiceCall(run: Run, read: Operation): Cause | undefined {
   const { request, reply } = exchangeOf(run, read.index);
   if (request === undefined || reply === undefined) return undefined;
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const node = request.dest;
-  const repliedAt = journal.sendPosition(reply);
+  const repliedAt = messageIndex.sendPosition(reply);
 
   // Give up if the node contacted a peer or service. It may have forwarded the read, or its query may have
   // timed out.
-  const sentMeanwhile = journal.sentBetween(node, journal.arrivalPosition(request), repliedAt);
+  const sentMeanwhile = messageIndex.sentBetween(node, messageIndex.arrivalPosition(request), repliedAt);
   if (sentMeanwhile.some(({ dest }) => !isClient(dest))) return undefined;
 
-  const lastContact = journal
+  const lastContact = messageIndex
     .deliveriesTo(node)
     .findLast(({ message, position }) => position < repliedAt && isKvService(message.src));
   if (lastContact === undefined) return undefined;
@@ -146,7 +146,7 @@ export function explainReadWithoutServiceCall(run: Run, read: Operation): Cause 
   const fact = phrase("read-without-service-call", {
     node,
     service: lastContact.message.src,
-    at: journal.timeAt(lastContact.position),
+    at: messageIndex.timeAt(lastContact.position),
   });
   return {
     facts: [fact],

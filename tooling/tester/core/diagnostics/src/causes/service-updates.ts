@@ -13,7 +13,7 @@
 import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
-  Journal,
+  MessageIndex,
   type Operation,
   type Run,
   type SendEvent,
@@ -166,10 +166,10 @@ export function explainForwardedRefusal(
   request: SendEvent,
   errorReply: SendEvent,
 ): Cause | undefined {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const isDuringRequest = (call: ServiceCall) =>
-    journal.sendPosition(call.request) > journal.arrivalPosition(request) &&
-    journal.arrivalPosition(call.reply) < journal.sendPosition(errorReply);
+    messageIndex.sendPosition(call.request) > messageIndex.arrivalPosition(request) &&
+    messageIndex.arrivalPosition(call.reply) < messageIndex.sendPosition(errorReply);
   const refusal = listServiceCalls(run)
     .filter(
       (call) => call.node === senderOf(errorReply) && (hasFailedPrecondition(call) || hasMissedKey(call)),

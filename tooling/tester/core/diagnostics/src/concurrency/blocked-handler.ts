@@ -11,8 +11,8 @@ import {
   delaysMessages,
   findOutcome,
   isUnanswered,
-  Journal,
   listFaults,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -163,13 +163,13 @@ export function describeWaiters(node: string, { handlers, wait }: BlockedHandler
  * time.
  */
 function listAwaitedCalls(run: Run, node: string, end: Nanoseconds, wait: ThreadWait): readonly SendEvent[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const start = end - wait.age;
   const isFromWaitLine = ({ source }: SendEvent) =>
     source !== undefined && formatLine(source) === formatLine(wait.source);
-  return journal
+  return messageIndex
     .sentDuring(node, start - ROUNDING_NS, start + ROUNDING_NS)
-    .filter((request) => isFromWaitLine(request) && journal.isRequest(request));
+    .filter((request) => isFromWaitLine(request) && messageIndex.isRequest(request));
 }
 
 /**

@@ -5,7 +5,7 @@
  * the add if it follows the add in Lamport's happened-before order. causes/lost-write.ts describes what happened
  * to those messages.
  */
-import { Journal, type Run, type SendEvent, senderOf, type TracePosition } from "@gossip-glomers/trace";
+import { MessageIndex, type Run, type SendEvent, senderOf, type TracePosition } from "@gossip-glomers/trace";
 import { explainLoss, type LostWrite, locateLoss } from "../causes/lost-write.ts";
 import type { Carriers } from "../evidence/write-fate.ts";
 import type { Cause } from "../finding/cause.ts";
@@ -38,16 +38,16 @@ function findLastAdd(run: Run, node: string, before: TracePosition): Add | undef
 
 /** Lists the messages that follow the add in happened-before order. */
 function listCausalSuccessors(run: Run, add: Add): readonly SendEvent[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const earliestKnowledge = new Map([[add.node, add.arrival]]);
   const getKnowledge = (node: string) => earliestKnowledge.get(node) ?? Number.POSITIVE_INFINITY;
   const successors: SendEvent[] = [];
   for (const message of listPeerMessages(run)) {
-    if (journal.sendPosition(message) < getKnowledge(senderOf(message))) continue;
+    if (messageIndex.sendPosition(message) < getKnowledge(senderOf(message))) continue;
     successors.push(message);
     earliestKnowledge.set(
       message.dest,
-      Math.min(getKnowledge(message.dest), journal.arrivalPosition(message)),
+      Math.min(getKnowledge(message.dest), messageIndex.arrivalPosition(message)),
     );
   }
   return successors;

@@ -9,7 +9,7 @@
  * This file picks the harmful write, and ../causes/service-updates.ts describes it.
  */
 
-import { Journal, type Run } from "@gossip-glomers/trace";
+import { MessageIndex, type Run } from "@gossip-glomers/trace";
 import { explainRestart } from "../causes/restart.ts";
 import { explainOverwrite } from "../causes/service-updates.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
@@ -106,7 +106,7 @@ function addsToOutdatedRead(run: Run, write: ServiceCall): boolean {
 function addsToLastRead(run: Run, write: ServiceCall): boolean {
   const { node, lastRead, request } = write;
   const delta = getStoredNumber(write) - getStoredNumber(lastRead);
-  return isHandlingAdd(run, node, delta, Journal.of(run).sendPosition(request));
+  return isHandlingAdd(run, node, delta, MessageIndex.of(run).sendPosition(request));
 }
 
 function lowersNumber(update: ServiceCall): boolean {

@@ -2,7 +2,7 @@
  * Works out which adds are missing from a wrong total. These functions look only at client operations and
  * injected faults, so they work for any counter design.
  */
-import { Journal, listCrashes, type Run } from "@gossip-glomers/trace";
+import { listCrashes, MessageIndex, type Run } from "@gossip-glomers/trace";
 import { type Cause, cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
 import { listAdds, listAddsAt, sumDeltas } from "./adds.ts";
@@ -17,10 +17,10 @@ import type { WrongRead } from "./wrong-read.ts";
  *     n0 → c1   read_ok   value 0
  */
 export function explainKilledNode(run: Run, nodes: readonly string[]): Cause | undefined {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   for (const { node, from: at } of listCrashes(run)) {
     if (!nodes.includes(node)) continue;
-    const earlierAdds = listAddsAt(run, node).filter(({ arrival }) => journal.timeAt(arrival) < at);
+    const earlierAdds = listAddsAt(run, node).filter(({ arrival }) => messageIndex.timeAt(arrival) < at);
     if (sumDeltas(earlierAdds) === 0) continue;
     const fact = phrase("killed-after-adds", { node, at, sum: sumDeltas(earlierAdds) });
     return cause(fact);

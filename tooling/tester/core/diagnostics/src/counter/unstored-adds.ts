@@ -10,7 +10,7 @@
  * node batches adds in the background. The outcome of every add and update must be known, and each node must
  * store its own adds. If the total is too low, only a node that stored too little is blamed, and vice versa.
  */
-import { bodyField, countBefore, Journal, type Run } from "@gossip-glomers/trace";
+import { bodyField, countBefore, MessageIndex, type Run } from "@gossip-glomers/trace";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import { listHandlerExchanges } from "../evidence/handler-exchanges.ts";
 import { listReactionToReply } from "../evidence/request-trail.ts";
@@ -125,12 +125,12 @@ function citeMisstoredAdd(run: Run, { node, changes }: Balance): Pick<Cause, "ci
 
 /** Finds the last add at whose arrival the node had stored exactly the earlier adds. Returns 0 if there is none. */
 function findLastBalancedIndex(run: Run, adds: readonly Add[], stored: readonly Change[]): number {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   let balancedIndex = 0;
   let shortfall = 0;
   let storedCount = 0;
   for (const [index, { arrival, delta }] of adds.entries()) {
-    const sentCount = countBefore(stored, ({ call }) => journal.sendPosition(call.request), arrival);
+    const sentCount = countBefore(stored, ({ call }) => messageIndex.sendPosition(call.request), arrival);
     shortfall -= sumDeltas(stored.slice(storedCount, sentCount));
     storedCount = sentCount;
     if (shortfall === 0) balancedIndex = index;
@@ -164,8 +164,10 @@ function findReplacedNumber(call: ServiceCall): number {
 }
 
 function hasUnansweredRequest(run: Run, node: string, service: string): boolean {
-  const journal = Journal.of(run);
-  return journal.sentOnLink(node, service).some((request) => journal.replyTo(request) === undefined);
+  const messageIndex = MessageIndex.of(run);
+  return messageIndex
+    .sentOnLink(node, service)
+    .some((request) => messageIndex.replyTo(request) === undefined);
 }
 
 function isFailedCas({ call }: Change): boolean {

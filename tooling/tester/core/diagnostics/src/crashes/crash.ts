@@ -14,7 +14,7 @@
 import {
   isClient,
   isUnread,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type NodeFault,
   printExactJson,
@@ -159,7 +159,7 @@ function findFailedCall(
 }
 
 function listReply(run: Run, call: SendEvent, until: Nanoseconds): readonly SendEvent[] {
-  const reply = Journal.of(run).replyTo(call);
+  const reply = MessageIndex.of(run).replyTo(call);
   return reply === undefined || reply.at > until ? [] : [reply];
 }
 
@@ -175,9 +175,9 @@ function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendE
  */
 function findAnsweredRequest(run: Run, message: SendEvent): SendEvent | undefined {
   if (isClient(message.src)) return undefined;
-  const journal = Journal.of(run);
-  const input = findPrecedingInput(run, senderOf(message), journal.sendPosition(message));
-  return journal.requestOf(message) ?? (senderOf(input) === message.dest ? input : undefined);
+  const messageIndex = MessageIndex.of(run);
+  const input = findPrecedingInput(run, senderOf(message), messageIndex.sendPosition(message));
+  return messageIndex.requestOf(message) ?? (senderOf(input) === message.dest ? input : undefined);
 }
 
 function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {
@@ -252,7 +252,7 @@ function chooseHeadline(node: string, { exit, error, unhandled }: ExitEvidence):
  */
 function describeInput(run: Run, node: string, { fatal, unhandled }: ExitEvidence): readonly Phrase[] {
   if (fatal === null) {
-    const hadInput = Journal.of(run)
+    const hadInput = MessageIndex.of(run)
       .deliveriesTo(node)
       .some(({ message }) => !isUnread(run, message));
     return hadInput ? [] : [phrase("exited-before-any-message", { node })];
@@ -285,10 +285,10 @@ const TEXT_AFTER_JSON =
 /** Recognises a node that parses a whole chunk of stdin as one message. */
 function adviseOnChunks(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): Phrase | null {
   if (!exit.stderr.some((line) => TEXT_AFTER_JSON.test(line))) return null;
-  const journal = Journal.of(run);
-  const arrivals = journal
+  const messageIndex = MessageIndex.of(run);
+  const arrivals = messageIndex
     .deliveriesTo(node)
-    .map(({ position }) => journal.timeAt(position))
+    .map(({ position }) => messageIndex.timeAt(position))
     .filter((at) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
   const arrivedTogether = arrivals.slice(1).some((at, index) => at - (arrivals[index] ?? 0) <= REACTION_NS);
   return arrivedTogether ? phrase("advice-read-lines") : null;

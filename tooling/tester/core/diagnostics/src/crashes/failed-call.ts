@@ -6,7 +6,7 @@ import {
   bodyField,
   findOutcome,
   hasReturned,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -33,15 +33,15 @@ export function findRefusedCall(
   error: LoggedError,
   errorAt: Nanoseconds,
 ): SendEvent | undefined {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const isRepeated = (reply: SendEvent): boolean => {
     const text = typeOf(reply) === "error" && bodyField(reply, "text");
     return typeof text === "string" && text !== "" && error.message.includes(text);
   };
-  const calls = journal
+  const calls = messageIndex
     .deliveriesTo(node)
-    .filter(({ message, position }) => journal.timeAt(position) === errorAt && isRepeated(message))
-    .flatMap(({ message }) => journal.requestOf(message) ?? [])
+    .filter(({ message, position }) => messageIndex.timeAt(position) === errorAt && isRepeated(message))
+    .flatMap(({ message }) => messageIndex.requestOf(message) ?? [])
     // Skip the request if the error was raised on a different line. In that case the node caught the error
     // and raised it again, for example with `panic(err)`.
     .filter(({ source }) => error.frame === null || isFrameAt(error.frame, source));
@@ -58,12 +58,12 @@ export function findTimedOutCall(
   { age, lines }: TimerOrigin,
   exitAt: Nanoseconds,
 ): SendEvent | undefined {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const isOnStack = ({ source }: SendEvent) => lines.some((location) => isSameLocation(location, source));
   // Several requests match if the node sent them in a loop over its peers. Take the first request, because
   // its timer fires first.
-  return journal
+  return messageIndex
     .sentBy(node)
     .filter((call) => Math.abs(exitAt - age - call.at) <= ROUNDING_NS && isOnStack(call))
-    .find((call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, exitAt)));
+    .find((call) => messageIndex.isRequest(call) && !hasReturned(findOutcome(run, call, exitAt)));
 }

@@ -15,7 +15,7 @@ import {
   isClient,
   isUnanswered,
   isUnread,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -67,10 +67,12 @@ const QUOTED_TEXT = /(["'`])(?=([^"'`]+)\1)/g;
 const UNWINDING_NS: Nanoseconds = 5e7;
 
 export function findFatalMessage(run: Run, node: string, crashOutput: CrashOutput): FatalMessage | null {
-  const journal = Journal.of(run);
-  const received = journal
+  const messageIndex = MessageIndex.of(run);
+  const received = messageIndex
     .deliveriesTo(node)
-    .filter(({ message, position }) => journal.timeAt(position) <= crashOutput.at && !isUnread(run, message))
+    .filter(
+      ({ message, position }) => messageIndex.timeAt(position) <= crashOutput.at && !isUnread(run, message),
+    )
     .map(({ message }) => message);
   const blame = (message: SendEvent, quotedIn: string | null): FatalMessage => ({
     message,
@@ -86,7 +88,7 @@ export function findFatalMessage(run: Run, node: string, crashOutput: CrashOutpu
 
   // Clue 2: the output quotes the message's type.
   const [error = ""] = crashOutput.lines;
-  const lastAnsweredIndex = received.findLastIndex((message) => journal.mayBeAnswered(message));
+  const lastAnsweredIndex = received.findLastIndex((message) => messageIndex.mayBeAnswered(message));
   const unhandled = received.slice(lastAnsweredIndex + 1);
   // If the exit time is unknown, take the first match instead of the last. Later messages may have arrived
   // after the crash.
@@ -100,7 +102,7 @@ export function findFatalMessage(run: Run, node: string, crashOutput: CrashOutpu
   // Clue 3: the stack frame names the handler of exactly one message.
   const frameWords = splitIdentifiers(crashOutput.frame);
   const isNamed = (message: SendEvent) => isNamedIn(frameWords, message);
-  const batch = crashOutput.isInTimer ? [] : listLastBatch(journal, unhandled);
+  const batch = crashOutput.isInTimer ? [] : listLastBatch(messageIndex, unhandled);
   const named =
     pickIfSingle(batch.filter(isNamed)) ??
     pickIfSingle(received.filter((message) => isNamed(message) && isUnanswered(run, message)));
@@ -122,14 +124,14 @@ function pickIfSingle(messages: readonly SendEvent[]): SendEvent | undefined {
 }
 
 /** Returns the last burst of received messages. The node sent nothing between their arrivals. */
-function listLastBatch(journal: Journal, received: readonly SendEvent[]): readonly SendEvent[] {
+function listLastBatch(messageIndex: MessageIndex, received: readonly SendEvent[]): readonly SendEvent[] {
   const last = received.at(-1);
   if (last === undefined) return [];
-  const end = journal.arrivalPosition(last);
-  const earliest = journal.positionAt(journal.timeAt(end) - UNWINDING_NS);
-  const lastSent = journal.sentBetween(last.dest, earliest, end).at(-1);
-  const start = lastSent === undefined ? earliest : journal.sendPosition(lastSent);
-  return received.filter((message) => journal.arrivalPosition(message) >= start);
+  const end = messageIndex.arrivalPosition(last);
+  const earliest = messageIndex.positionAt(messageIndex.timeAt(end) - UNWINDING_NS);
+  const lastSent = messageIndex.sentBetween(last.dest, earliest, end).at(-1);
+  const start = lastSent === undefined ? earliest : messageIndex.sendPosition(lastSent);
+  return received.filter((message) => messageIndex.arrivalPosition(message) >= start);
 }
 
 /** Finds the message whose envelope the line quotes. Nodes see the same message ids as the trace. */

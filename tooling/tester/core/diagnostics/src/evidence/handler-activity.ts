@@ -4,16 +4,16 @@
  * The trace does not record which request caused a message. If the node handled several requests
  * concurrently, the results include the messages for all those requests.
  */
-import { isClient, Journal, type Run, senderOf, type TracePosition } from "@gossip-glomers/trace";
+import { isClient, MessageIndex, type Run, senderOf, type TracePosition } from "@gossip-glomers/trace";
 import type { Handling } from "./handling.ts";
 import { listServiceCalls, type ServiceCall } from "./service-calls.ts";
 
 /** The service calls that the handler began before it replied. */
 export function listHandlerCalls(run: Run, handling: Handling): readonly ServiceCall[] {
-  const journal = Journal.of(run);
-  const start = journal.arrivalPosition(handling.request);
+  const messageIndex = MessageIndex.of(run);
+  const start = messageIndex.arrivalPosition(handling.request);
   return listServiceCalls(run).filter(({ node, request }) => {
-    const sentAt = journal.sendPosition(request);
+    const sentAt = messageIndex.sendPosition(request);
     const isDuringHandling = start < sentAt && sentAt < handling.handlerReplyPosition;
     return node === handling.node && isDuringHandling;
   });
@@ -21,9 +21,10 @@ export function listHandlerCalls(run: Run, handling: Handling): readonly Service
 
 /** The service reads whose results the handler had when it replied. */
 export function listHandlerReads(run: Run, handling: Handling): readonly ServiceCall[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   return listHandlerCalls(run, handling).filter(
-    ({ type, reply }) => type === "read" && journal.arrivalPosition(reply) < handling.handlerReplyPosition,
+    ({ type, reply }) =>
+      type === "read" && messageIndex.arrivalPosition(reply) < handling.handlerReplyPosition,
   );
 }
 
@@ -38,20 +39,20 @@ export function listRoundTripPeers(
   start: TracePosition,
   end: TracePosition,
 ): readonly string[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   // Maps each peer to the position where it first received a message from `node`.
   const firstArrivals = new Map<string, TracePosition>();
-  for (const message of journal.sentBetween(node, start, end)) {
+  for (const message of messageIndex.sentBetween(node, start, end)) {
     if (isClient(message.dest) || message.dest === node) continue;
-    const arrival = journal.arrivalPosition(message);
+    const arrival = messageIndex.arrivalPosition(message);
     if (arrival < (firstArrivals.get(message.dest) ?? end)) firstArrivals.set(message.dest, arrival);
   }
 
-  const received = journal.deliveriesBetween(node, start, end - 1);
+  const received = messageIndex.deliveriesBetween(node, start, end - 1);
   const peers: string[] = [];
   for (const [peer, arrival] of firstArrivals) {
     const cameBack = received.some(
-      ({ message }) => senderOf(message) === peer && journal.sendPosition(message) > arrival,
+      ({ message }) => senderOf(message) === peer && messageIndex.sendPosition(message) > arrival,
     );
     if (cameBack) peers.push(peer);
   }

@@ -16,7 +16,7 @@ import {
   fingerprintMessage,
   isClient,
   isService,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Operation,
   type Run,
@@ -71,11 +71,12 @@ export function listHandlerExchanges(
   operation: Operation,
   key?: string,
 ): readonly HandlerExchange[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const { request } = exchangeOf(run, operation.index);
   if (request === undefined || !run.deliveries.has(request.id)) return [];
-  const reply = exchangeOf(run, operation.index).reply ?? journal.replyTo(request);
-  const end = reply === undefined ? journal.positionAt(operation.time + 1) - 1 : journal.sendPosition(reply);
+  const reply = exchangeOf(run, operation.index).reply ?? messageIndex.replyTo(request);
+  const end =
+    reply === undefined ? messageIndex.positionAt(operation.time + 1) - 1 : messageIndex.sendPosition(reply);
   const operationData = { data: key ?? findInvocation(run, operation).value, key };
 
   const exchanges: HandlerExchange[] = [];
@@ -83,11 +84,11 @@ export function listHandlerExchanges(
   for (const exchange of listOwnExchanges(run, { request, end }, operationData)) {
     exchanges.push(exchange);
     if (exchange.reply === undefined || exchange.outcome === "open") continue;
-    const peer = { request: exchange.request, end: journal.sendPosition(exchange.reply) };
+    const peer = { request: exchange.request, end: messageIndex.sendPosition(exchange.reply) };
     // Skip a duplicate request if the peer is still handling an earlier copy. In a forwarding loop, thousands
     // of handlers overlap, and we would list the same messages for every handler.
     const fingerprint = fingerprintMessage(peer.request);
-    if (journal.arrivalPosition(peer.request) < (peerEndsByRequest.get(fingerprint) ?? 0)) continue;
+    if (messageIndex.arrivalPosition(peer.request) < (peerEndsByRequest.get(fingerprint) ?? 0)) continue;
     peerEndsByRequest.set(fingerprint, peer.end);
     exchanges.push(...listOwnExchanges(run, peer, operationData));
   }
@@ -103,12 +104,12 @@ export function hasFailed({ outcome }: HandlerExchange): boolean {
  * follow exactly one incoming message. Otherwise the trigger is ambiguous, and we return undefined.
  */
 export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   let reaction = call;
   for (;;) {
     const input = findOnlyInput(run, reaction);
     if (input === undefined) return undefined;
-    const earlierCall = journal.requestOf(input);
+    const earlierCall = messageIndex.requestOf(input);
     if (earlierCall === undefined) return input;
     if (earlierCall.id >= reaction.id) return undefined;
     reaction = earlierCall;
@@ -120,12 +121,12 @@ export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
  * several.
  */
 export function findOnlyInput(run: Run, sent: SendEvent): SendEvent | undefined {
-  const journal = Journal.of(run);
-  const since = journal.positionAt(sent.at - REACTION_NS);
-  const [input, ...otherInputs] = journal.deliveriesBetween(
+  const messageIndex = MessageIndex.of(run);
+  const since = messageIndex.positionAt(sent.at - REACTION_NS);
+  const [input, ...otherInputs] = messageIndex.deliveriesBetween(
     senderOf(sent),
     since,
-    journal.sendPosition(sent),
+    messageIndex.sendPosition(sent),
   );
   return otherInputs.length === 0 ? input?.message : undefined;
 }
@@ -136,30 +137,33 @@ function listOwnExchanges(
   handler: Handler,
   operationData: OperationData,
 ): readonly HandlerExchange[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const node = handler.request.dest;
-  const start = journal.arrivalPosition(handler.request);
-  const afterReply = journal.positionAt(journal.timeAt(handler.end) + REACTION_NS) - 1;
+  const start = messageIndex.arrivalPosition(handler.request);
+  const afterReply = messageIndex.positionAt(messageIndex.timeAt(handler.end) + REACTION_NS) - 1;
   const inputs = new Set([handler.request]);
   const exchanges: HandlerExchange[] = [];
-  for (const request of journal.sentBetween(node, start, Math.max(handler.end, afterReply))) {
-    if (isClient(request.dest) || request.dest === node || journal.requestOf(request) !== undefined) continue;
-    const isDuringHandling = journal.sendPosition(request) <= handler.end;
+  for (const request of messageIndex.sentBetween(node, start, Math.max(handler.end, afterReply))) {
+    if (isClient(request.dest) || request.dest === node || messageIndex.requestOf(request) !== undefined)
+      continue;
+    const isDuringHandling = messageIndex.sendPosition(request) <= handler.end;
     const isOwn =
-      isReaction(journal, request, inputs) || (isDuringHandling && isAbout(run, request, operationData));
+      isReaction(messageIndex, request, inputs) || (isDuringHandling && isAbout(run, request, operationData));
     if (!isOwn) continue;
-    const reply = journal.replyTo(request);
+    const reply = messageIndex.replyTo(request);
     if (reply !== undefined) inputs.add(reply);
     if (isService(request.dest) && !isAbout(run, request, operationData)) continue;
-    if (isUpdateForSend(journal, request, handler)) continue;
+    if (isUpdateForSend(messageIndex, request, handler)) continue;
     exchanges.push({ request, reply, outcome: classifyOutcome(run, request, handler.end) });
   }
   return exchanges;
 }
 
-function isReaction(journal: Journal, message: SendEvent, inputs: ReadonlySet<SendEvent>): boolean {
-  const since = journal.positionAt(message.at - REACTION_NS);
-  const lastInput = journal.deliveriesBetween(senderOf(message), since, journal.sendPosition(message)).at(-1);
+function isReaction(messageIndex: MessageIndex, message: SendEvent, inputs: ReadonlySet<SendEvent>): boolean {
+  const since = messageIndex.positionAt(message.at - REACTION_NS);
+  const lastInput = messageIndex
+    .deliveriesBetween(senderOf(message), since, messageIndex.sendPosition(message))
+    .at(-1);
   return lastInput !== undefined && inputs.has(lastInput.message);
 }
 
@@ -167,12 +171,12 @@ function isReaction(journal: Journal, message: SendEvent, inputs: ReadonlySet<Se
  * Whether `call` is a service update made while the node was handling both a poll and a `send`. Such an
  * update belongs to the `send`, because a poll stores nothing.
  */
-function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): boolean {
+function isUpdateForSend(messageIndex: MessageIndex, call: SendEvent, handler: Handler): boolean {
   if (typeOf(handler.request) !== "poll" || !isService(call.dest) || typeOf(call) === "read") return false;
-  const sentAt = journal.sendPosition(call);
-  return journal.deliveriesBetween(senderOf(call), 0, sentAt).some(({ message }) => {
-    const reply = typeOf(message) === "send" ? journal.replyTo(message) : undefined;
-    return reply !== undefined && sentAt < journal.sendPosition(reply);
+  const sentAt = messageIndex.sendPosition(call);
+  return messageIndex.deliveriesBetween(senderOf(call), 0, sentAt).some(({ message }) => {
+    const reply = typeOf(message) === "send" ? messageIndex.replyTo(message) : undefined;
+    return reply !== undefined && sentAt < messageIndex.sendPosition(reply);
   });
 }
 
@@ -191,5 +195,5 @@ function classifyOutcome(
   if (reply === undefined) return "open";
   // "No such key" is an ordinary result of a read.
   if (kind === "refused" && bodyField(reply, "code") !== KEY_DOES_NOT_EXIST) return "refused";
-  return Journal.of(run).arrivalPosition(reply) <= handlerEnd ? "answered" : "open";
+  return MessageIndex.of(run).arrivalPosition(reply) <= handlerEnd ? "answered" : "open";
 }

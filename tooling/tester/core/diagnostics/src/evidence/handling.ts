@@ -9,7 +9,7 @@ import {
   exchangeOf,
   isClient,
   isNode,
-  Journal,
+  MessageIndex,
   type Operation,
   perRun,
   type Run,
@@ -35,7 +35,7 @@ const getForwards = perRun((run) => new Forwards(run));
 
 /** Returns null if the run has no trace of the operation's request. */
 export function findHandling(run: Run, operation: Operation): Handling | null {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const { request, reply } = exchangeOf(run, operation.index);
   if (request === undefined) return null;
   const forwards = getForwards(run).chainFor(request);
@@ -45,7 +45,7 @@ export function findHandling(run: Run, operation: Operation): Handling | null {
     node: lastHop?.request.dest ?? senderOf(reply) ?? request.dest,
     request: lastHop?.request ?? request,
     forwards,
-    handlerReplyPosition: handlerReply ? journal.sendPosition(handlerReply) : Number.POSITIVE_INFINITY,
+    handlerReplyPosition: handlerReply ? messageIndex.sendPosition(handlerReply) : Number.POSITIVE_INFINITY,
   };
 }
 
@@ -67,9 +67,9 @@ export function mayHaveUnknownReplier(
   { node, request, forwards, handlerReplyPosition }: Handling,
 ): boolean {
   if (!run.isReconstructed || forwards.length > 0) return false;
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const listSent = (src: string) =>
-    journal.sentBetween(src, journal.arrivalPosition(request), handlerReplyPosition);
+    messageIndex.sentBetween(src, messageIndex.arrivalPosition(request), handlerReplyPosition);
   const withClientAddress = [
     ...listSent(request.src),
     ...listSent(node).filter((message) => mentions(message, request.src)),
@@ -78,20 +78,20 @@ export function mayHaveUnknownReplier(
     (message) =>
       isNode(message.dest) &&
       message.dest !== node &&
-      journal.arrivalPosition(message) < handlerReplyPosition,
+      messageIndex.arrivalPosition(message) < handlerReplyPosition,
   );
 }
 
 /** Whether it is uncertain which node sent a reply to a client. */
 export function isReplierUnproven(run: Run, reply: SendEvent | undefined): boolean {
   if (!run.isReconstructed || reply === undefined || !isClient(reply.dest)) return false;
-  const journal = Journal.of(run);
-  const request = journal.requestOf(reply);
+  const messageIndex = MessageIndex.of(run);
+  const request = messageIndex.requestOf(reply);
   if (request === undefined || request.dest !== reply.src) return false;
   return mayHaveUnknownReplier(run, {
     node: reply.src,
     request,
     forwards: getForwards(run).chainFor(request),
-    handlerReplyPosition: journal.sendPosition(reply),
+    handlerReplyPosition: messageIndex.sendPosition(reply),
   });
 }

@@ -10,8 +10,8 @@ import {
   findOutcome,
   isClient,
   isService,
-  Journal,
   listSentBeforeNextInput,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -30,28 +30,31 @@ const MAX_SHOWN_CALLS = 3;
  * `MAX_REACTION_NS`, because a timer is then the likelier trigger.
  */
 export function findPrecedingInput(run: Run, node: string, position: TracePosition): SendEvent | undefined {
-  const journal = Journal.of(run);
-  const since = journal.positionAt(journal.timeAt(position) - MAX_REACTION_NS);
-  return journal.deliveriesBetween(node, since, position).at(-1)?.message;
+  const messageIndex = MessageIndex.of(run);
+  const since = messageIndex.positionAt(messageIndex.timeAt(position) - MAX_REACTION_NS);
+  return messageIndex.deliveriesBetween(node, since, position).at(-1)?.message;
 }
 
 /** Lists the node's calls to peers and services that we can trace to `request`, in send order. */
 export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): readonly SendEvent[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const node = request.dest;
   const calls = new Set<SendEvent>();
   // When the node received its latest input. Null if that input was unrelated to `request`.
   let ownInputAt: Nanoseconds | null = null;
-  for (const event of run.events.slice(journal.arrivalPosition(request), journal.positionAt(until + 1))) {
+  for (const event of run.events.slice(
+    messageIndex.arrivalPosition(request),
+    messageIndex.positionAt(until + 1),
+  )) {
     const input = event.kind === "recv" ? run.messages.get(event.id) : undefined;
     if (input?.dest === node) {
-      const isOwn = input === request || calls.has(journal.requestOf(input) ?? input);
+      const isOwn = input === request || calls.has(messageIndex.requestOf(input) ?? input);
       ownInputAt = isOwn ? event.at : null;
     }
     if (event.kind !== "send" || senderOf(event) !== node || isClient(event.dest) || event.dest === node)
       continue;
     const isReaction = ownInputAt !== null && event.at - ownInputAt <= MAX_REACTION_NS;
-    if (isReaction && (isService(event.dest) || journal.isRequest(event))) calls.add(event);
+    if (isReaction && (isService(event.dest) || messageIndex.isRequest(event))) calls.add(event);
   }
   return [...calls];
 }
@@ -59,7 +62,7 @@ export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): re
 /** Lists the last few calls, each followed by its reply. */
 export function listLastExchanges(run: Run, calls: readonly SendEvent[]): readonly SendEvent[] {
   return calls.slice(-MAX_SHOWN_CALLS).flatMap((call) => {
-    const reply = Journal.of(run).replyTo(call);
+    const reply = MessageIndex.of(run).replyTo(call);
     return reply === undefined ? [call] : [call, reply];
   });
 }
@@ -69,14 +72,16 @@ export function listLastExchanges(run: Run, calls: readonly SendEvent[]): readon
  * sent after the request was answered, because on a busy node those often come from a timer.
  */
 export function attributeCalls(run: Run, node: string): ReadonlyMap<SendEvent, SendEvent> {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const requestByCall = new Map<SendEvent, SendEvent>();
-  for (const call of journal.sentBy(node)) {
-    const input = isClient(call.dest) ? undefined : findPrecedingInput(run, node, journal.sendPosition(call));
+  for (const call of messageIndex.sentBy(node)) {
+    const input = isClient(call.dest)
+      ? undefined
+      : findPrecedingInput(run, node, messageIndex.sendPosition(call));
     if (input === undefined) continue;
-    const earlierCall = journal.requestOf(input);
+    const earlierCall = messageIndex.requestOf(input);
     const trigger = earlierCall === undefined ? input : requestByCall.get(earlierCall);
-    if (trigger === undefined || !journal.isRequest(trigger)) continue;
+    if (trigger === undefined || !messageIndex.isRequest(trigger)) continue;
     const { reply } = findOutcome(run, trigger);
     if (reply === undefined || call.id < reply.id) requestByCall.set(call, trigger);
   }
@@ -85,10 +90,10 @@ export function attributeCalls(run: Run, node: string): ReadonlyMap<SendEvent, S
 
 /** Lists how a node reacted to a reply: its next call, and its answer to the client. */
 export function listReactionToReply(run: Run, reply: SendEvent): readonly SendEvent[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const end = run.events.at(-1)?.at ?? 0;
   const call = traceCalls(run, reply, end).at(0);
-  const lastInput = call === undefined ? reply : journal.replyTo(call);
+  const lastInput = call === undefined ? reply : messageIndex.replyTo(call);
   const sent = lastInput === undefined ? [] : listSentBeforeNextInput(run, lastInput);
   const answer = sent.find(({ dest }) => isClient(dest));
   const callReply = call === undefined ? undefined : lastInput;

@@ -4,7 +4,7 @@ import {
   clientRequests,
   findOutcome,
   isClient,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -49,7 +49,7 @@ export function findRepeatedCall(
   const tracedCalls = new Set(calls);
   const mayBeForRequest = (call: SendEvent) =>
     tracedCalls.has(call) || (!isForPeer(call) && !mayBeForAnsweredRequest(call));
-  const lateCalls = Journal.of(run).sentDuring(request.dest, halfTime, until).filter(mayBeForRequest);
+  const lateCalls = MessageIndex.of(run).sentDuring(request.dest, halfTime, until).filter(mayBeForRequest);
 
   const lateCallsByKind = Map.groupBy(lateCalls, identifyCall);
   const tracedCallsByKind = Map.groupBy(calls, identifyCall);

@@ -7,8 +7,8 @@ import {
   findOutcome,
   hasReturned,
   isIgnored,
-  Journal,
   type LogEvent,
+  MessageIndex,
   type Run,
   type SendEvent,
   typeOf,
@@ -28,16 +28,16 @@ export function findUnreturnedCall(run: Run, log: LogEvent): SendEvent | undefin
  * the fault if any receiver ignored an RPC of the same type.
  */
 export function isTimeoutUnderFault(run: Run, log: LogEvent): boolean {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const isLostOrDelayed = (message: SendEvent | undefined): boolean => {
     const disturbance = message && findDisturbance(run, message);
     return disturbance !== undefined && disturbance.kind !== "repeated";
   };
   const affectedCall = listUnreturnedCalls(run, log).find(
-    (call) => isLostOrDelayed(call) || isLostOrDelayed(journal.replyTo(call)),
+    (call) => isLostOrDelayed(call) || isLostOrDelayed(messageIndex.replyTo(call)),
   );
   if (affectedCall === undefined) return false;
-  return !journal
+  return !messageIndex
     .sentBy(log.node)
     .some((call) => typeOf(call) === typeOf(affectedCall) && isIgnored(run, call));
 }
@@ -45,10 +45,12 @@ export function isTimeoutUnderFault(run: Run, log: LogEvent): boolean {
 function listUnreturnedCalls(run: Run, { node, at, thrown }: LogEvent): readonly SendEvent[] {
   if (thrown?.timedOutCall === undefined) return [];
   const { type, dest } = thrown.timedOutCall;
-  const journal = Journal.of(run);
-  return journal
+  const messageIndex = MessageIndex.of(run);
+  return messageIndex
     .sentBy(node)
-    .filter((call) => call.at < at && call.dest === dest && typeOf(call) === type && journal.isRequest(call))
+    .filter(
+      (call) => call.at < at && call.dest === dest && typeOf(call) === type && messageIndex.isRequest(call),
+    )
     .filter((call) => !hasReturned(findOutcome(run, call, at)));
 }
 

@@ -14,8 +14,8 @@
  * complete. causes/lost-write.ts describes the result.
  */
 import {
-  Journal,
   listReactions,
+  MessageIndex,
   type Run,
   type SendEvent,
   senderOf,
@@ -73,8 +73,8 @@ export type Fate =
 /** Determines why the read missed the write. Returns undefined if the trace is inconclusive. */
 export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fate | undefined {
   const { request, carriers } = write;
-  const journal = Journal.of(run);
-  const precedesRead = (message: SendEvent) => journal.arrivalPosition(message) < reader.start;
+  const messageIndex = MessageIndex.of(run);
+  const precedesRead = (message: SendEvent) => messageIndex.arrivalPosition(message) < reader.start;
   if (request.dest === reader.node) {
     return precedesRead(request) ? { kind: "received", carrier: request } : undefined;
   }
@@ -82,12 +82,12 @@ export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fa
   const toReader = listCandidates(run, write).filter(({ dest }) => dest === reader.node);
   const [firstDelivered] = toReader
     .filter(({ id }) => run.deliveries.has(id))
-    .sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b));
+    .sort((a, b) => messageIndex.arrivalPosition(a) - messageIndex.arrivalPosition(b));
   if (firstDelivered !== undefined && precedesRead(firstDelivered)) {
     return carriers.isCertain ? { kind: "received", carrier: firstDelivered } : undefined;
   }
 
-  const sentInTime = toReader.filter((message) => journal.sendPosition(message) < reader.end);
+  const sentInTime = toReader.filter((message) => messageIndex.sendPosition(message) < reader.end);
   const attempts = sentInTime.filter((message) => senderOf(message) === senderOf(sentInTime[0]));
   const lastAttempt = attempts.at(-1);
   const isLost = ({ id }: SendEvent) => run.drops.has(id) && !run.deliveries.has(id);
@@ -99,7 +99,7 @@ export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fa
   if (firstDelivered !== undefined) {
     // A node may wait for a peer, a service or a timer during a read. So a message that arrives between the
     // request and the reply may have been in time, and the trace cannot tell.
-    const isLate = journal.arrivalPosition(firstDelivered) > reader.end;
+    const isLate = messageIndex.arrivalPosition(firstDelivered) > reader.end;
     return isLate ? { kind: "late", carrier: firstDelivered } : undefined;
   }
 

@@ -2,7 +2,7 @@
  * Finds the last attempt to send a value or request that was lost and never resent. The code listing uses it
  * to show why the node did not retry.
  */
-import { Journal, type Run } from "@gossip-glomers/trace";
+import { MessageIndex, type Run } from "@gossip-glomers/trace";
 import { mayCarry } from "../evidence/carriers.ts";
 import type { Story } from "./story.ts";
 
@@ -16,7 +16,7 @@ export function findLastAttempt(
 ): number | undefined {
   if (because.some(({ id }) => id === "silent-after-loss")) {
     const lost = run.messages.get(steps.find(({ isRootCause }) => isRootCause)?.message ?? -1);
-    return lost && (Journal.of(run).requestOf(lost) ?? lost).id;
+    return lost && (MessageIndex.of(run).requestOf(lost) ?? lost).id;
   }
   const loss = because.find((fact) => fact.id === "write-lost" || fact.id === "write-possibly-lost");
   if (headline.id !== "value-missing" || loss === undefined) return undefined;

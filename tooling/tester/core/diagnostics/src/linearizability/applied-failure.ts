@@ -22,7 +22,7 @@ import {
   isClient,
   isExactRecord,
   isKvService,
-  Journal,
+  MessageIndex,
   type Run,
   type SendEvent,
   STATE_ERROR_CODES,
@@ -141,17 +141,17 @@ function containsConfirmation(body: ExactJson | undefined): boolean {
 
 /** Lists the requests that the node sent while it handled the client's request, and that got a reply. */
 function listAnsweredRequests(run: Run, clientRequest: SendEvent, clientReply: SendEvent) {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const node = clientRequest.dest;
-  const sent = journal.sentBetween(
+  const sent = messageIndex.sentBetween(
     node,
-    journal.arrivalPosition(clientRequest),
-    journal.sendPosition(clientReply),
+    messageIndex.arrivalPosition(clientRequest),
+    messageIndex.sendPosition(clientReply),
   );
   const attempts: Attempt[] = [];
   for (const request of sent) {
     if (isClient(request.dest) || request.dest === node) continue;
-    const reply = journal.replyTo(request);
+    const reply = messageIndex.replyTo(request);
     if (reply !== undefined) attempts.push({ request, reply });
   }
   return attempts;
@@ -177,7 +177,7 @@ function storesUpdate(request: SendEvent, { key, newValue }: RegisterCall): bool
 /** Whether the node was handling the same update for another client when it sent `message`. */
 function mayServeAnotherClient(run: Run, update: RegisterCall, message: SendEvent): boolean {
   const node = senderOf(message);
-  for (const other of listOpenUpdates(run, update, Journal.of(run).sendPosition(message))) {
+  for (const other of listOpenUpdates(run, update, MessageIndex.of(run).sendPosition(message))) {
     if (other === update) continue;
     // This node may have received the other request directly from the client, or through a forwarding peer.
     if (other.request?.dest === node || other.findHandling()?.node === node) return true;
@@ -204,7 +204,7 @@ export function findFailureThatResolves(
     if (observer === undefined) continue;
     const failure = findAppliedFailure(run, update);
     if (failure === undefined) continue;
-    if (Journal.of(run).arrivalPosition(failure.answered.request) > observer.completedAt) continue;
+    if (MessageIndex.of(run).arrivalPosition(failure.answered.request) > observer.completedAt) continue;
     // Recheck the history with an unconditional write in place of the failed update and its error.
     const invokedAt = update.invocation.index;
     const asWrite = {

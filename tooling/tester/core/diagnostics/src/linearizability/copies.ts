@@ -2,7 +2,7 @@
 import {
   isBetweenNodes,
   isClient,
-  Journal,
+  MessageIndex,
   type Run,
   type SendEvent,
   senderOf,
@@ -21,10 +21,10 @@ export function listPossibleCarriers(
   { request }: Handling,
   until: TracePosition,
 ): SendEvent[] {
-  const journal = Journal.of(run);
-  const since = journal.arrivalPosition(request);
+  const messageIndex = MessageIndex.of(run);
+  const since = messageIndex.arrivalPosition(request);
   return [...run.messages.values()].filter((message) => {
-    const sentAt = journal.sendPosition(message);
+    const sentAt = messageIndex.sendPosition(message);
     const isInRange = since < sentAt && sentAt < until;
     const route = { src: senderOf(message), dest: message.dest };
     return isInRange && isBetweenNodes(route) && mayCarryUpdate(message, update);
@@ -36,7 +36,7 @@ export function reachedMajority(run: Run, update: RegisterCall, handling: Handli
   const { node, handlerReplyPosition: confirmedAt } = handling;
   const informed = new Set([node]);
   for (const message of listPossibleCarriers(run, update, handling, confirmedAt)) {
-    if (Journal.of(run).arrivalPosition(message) < confirmedAt) informed.add(message.dest);
+    if (MessageIndex.of(run).arrivalPosition(message) < confirmedAt) informed.add(message.dest);
   }
   const cluster = new Set(
     [...run.messages.values()].map(({ dest }) => dest).filter((dest) => !isClient(dest)),

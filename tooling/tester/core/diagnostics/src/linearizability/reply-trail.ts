@@ -11,7 +11,7 @@
  */
 import {
   isBetweenNodes,
-  Journal,
+  MessageIndex,
   type Run,
   type SendEvent,
   senderOf,
@@ -25,18 +25,18 @@ import { mayCarryUpdate, type RegisterCall } from "./operations.ts";
  * Also returns any later answers to the requests on that path, because the network may duplicate a request.
  */
 export function traceReply(run: Run, update: RegisterCall, end: TracePosition): readonly SendEvent[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const trail = new Set<SendEvent>();
   let answer = update.reply;
   while (answer !== undefined) {
     const input = findLastInput(run, answer);
     if (input === undefined || !isBetweenNodes(input) || trail.has(input)) break;
     trail.add(input);
-    const request = journal.requestOf(input);
+    const request = messageIndex.requestOf(input);
     if (request === undefined || !mayCarryUpdate(request, update)) break;
     trail.add(request);
-    for (const later of journal.sentBetween(request.dest, journal.sendPosition(input), end)) {
-      if (journal.requestOf(later) === request) trail.add(later);
+    for (const later of messageIndex.sentBetween(request.dest, messageIndex.sendPosition(input), end)) {
+      if (messageIndex.requestOf(later) === request) trail.add(later);
     }
     answer = input;
   }
@@ -44,7 +44,8 @@ export function traceReply(run: Run, update: RegisterCall, end: TracePosition): 
 }
 
 function findLastInput(run: Run, sent: SendEvent): SendEvent | undefined {
-  const journal = Journal.of(run);
-  const since = journal.positionAt(sent.at - REACTION_NS);
-  return journal.deliveriesBetween(senderOf(sent), since, journal.sendPosition(sent)).at(-1)?.message;
+  const messageIndex = MessageIndex.of(run);
+  const since = messageIndex.positionAt(sent.at - REACTION_NS);
+  return messageIndex.deliveriesBetween(senderOf(sent), since, messageIndex.sendPosition(sent)).at(-1)
+    ?.message;
 }

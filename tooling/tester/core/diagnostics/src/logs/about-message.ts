@@ -11,7 +11,7 @@ import {
   type ClientRequest,
   isBetweenNodes,
   isClient,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -73,13 +73,13 @@ function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[]
 }
 
 function followsPeerRequest(run: Run, { node, position }: LogEntry): boolean {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const last = findPrecedingInput(run, node, position);
   if (last === undefined) return false;
   // Check every message that arrived at the same instant as `last`.
-  const start = journal.positionAt(journal.timeAt(journal.arrivalPosition(last)));
-  const inputs = journal.deliveriesBetween(node, start, position);
-  return inputs.some(({ message }) => isBetweenNodes(message) && !journal.isReply(message));
+  const start = messageIndex.positionAt(messageIndex.timeAt(messageIndex.arrivalPosition(last)));
+  const inputs = messageIndex.deliveriesBetween(node, start, position);
+  return inputs.some(({ message }) => isBetweenNodes(message) && !messageIndex.isReply(message));
 }
 
 /**
@@ -128,13 +128,13 @@ function findEntries(run: Run, steps: readonly Step[]): readonly LogEntry[] {
 }
 
 function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
-  const journal = Journal.of(run);
-  const arrival = journal.arrivalPosition(message);
-  const latest = journal.timeAt(arrival) + MAX_DELAY_NS;
+  const messageIndex = MessageIndex.of(run);
+  const arrival = messageIndex.arrivalPosition(message);
+  const latest = messageIndex.timeAt(arrival) + MAX_DELAY_NS;
   const following = listEntries(run, message.dest)
     .filter(({ position, at }) => position > arrival && at <= latest)
     .filter((entry) => !isPrintedMessage(entry));
-  const nextInput = journal.deliveriesTo(message.dest).find(({ position }) => position > arrival);
+  const nextInput = messageIndex.deliveriesTo(message.dest).find(({ position }) => position > arrival);
   const immediate = following.filter(
     ({ position }) => nextInput === undefined || position < nextInput.position,
   );

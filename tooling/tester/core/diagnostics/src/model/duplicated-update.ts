@@ -4,7 +4,7 @@ import type { DeadEnd, DescribedCall } from "@gossip-glomers/checkers";
 import {
   exchangeOf,
   involvesClient,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -91,11 +91,11 @@ function listDuplicatedCarriers(run: Run, call: DescribedCall, wrong: DescribedC
 function listFirstCarriers(run: Run, call: DescribedCall): readonly SendEvent[] {
   const request = findRequest(run, call);
   if (request === undefined) return [];
-  const journal = Journal.of(run);
-  const handledAt = call.completion?.time ?? journal.replyTo(request)?.at ?? Number.POSITIVE_INFINITY;
-  const end = lastPositionAt(journal, handledAt + REACTION_NS);
+  const messageIndex = MessageIndex.of(run);
+  const handledAt = call.completion?.time ?? messageIndex.replyTo(request)?.at ?? Number.POSITIVE_INFINITY;
+  const end = lastPositionAt(messageIndex, handledAt + REACTION_NS);
   const byReceiver = new Map<string, SendEvent>();
-  for (const message of journal.sentBetween(request.dest, journal.arrivalPosition(request), end)) {
+  for (const message of messageIndex.sentBetween(request.dest, messageIndex.arrivalPosition(request), end)) {
     if (involvesClient(message) || byReceiver.has(message.dest)) continue;
     if (carries(message, call)) byReceiver.set(message.dest, message);
   }
@@ -103,8 +103,8 @@ function listFirstCarriers(run: Run, call: DescribedCall): readonly SendEvent[] 
 }
 
 /** The position of the last event at or before a time. */
-function lastPositionAt(journal: Journal, time: Nanoseconds): number {
-  return journal.positionAt(time + 1) - 1;
+function lastPositionAt(messageIndex: MessageIndex, time: Nanoseconds): number {
+  return messageIndex.positionAt(time + 1) - 1;
 }
 
 /**

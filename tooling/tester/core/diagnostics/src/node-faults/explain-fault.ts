@@ -12,7 +12,7 @@ import {
   isClient,
   isDefaultNodeName,
   isExactRecord,
-  Journal,
+  MessageIndex,
   type NodeFaultEvent,
   printExactJson,
   type Run,
@@ -184,7 +184,7 @@ function explainInvalidEnvelope(run: Run, event: NodeFaultEvent, line: string, r
 function explainUnquotedLine(run: Run, { node, at }: NodeFaultEvent, unquoted: UnquotedLine): CaseDraft {
   const note = phrase("line-unquoted", { unquoted });
   if (unquoted === "unknown") {
-    const since = Journal.of(run).sentBy(node).at(-1)?.at ?? at;
+    const since = MessageIndex.of(run).sentBy(node).at(-1)?.at ?? at;
     return { headline: phrase("fell-silent", { node, since }), facts: [note], steps: [] };
   }
   if (unquoted === "envelope") {
@@ -254,9 +254,9 @@ function adviseOnDestination(address: string, line: string): Phrase {
 }
 
 function precedesInitReply(run: Run, event: NodeFaultEvent): boolean {
-  const journal = Journal.of(run);
-  const reply = journal.sentBy(event.node).find((message) => typeOf(message) === "init_ok");
-  return reply !== undefined && run.events.indexOf(event) < journal.sendPosition(reply);
+  const messageIndex = MessageIndex.of(run);
+  const reply = messageIndex.sentBy(event.node).find((message) => typeOf(message) === "init_ok");
+  return reply !== undefined && run.events.indexOf(event) < messageIndex.sendPosition(reply);
 }
 
 type LineEvidence = Required<Pick<CaseDraft, "steps" | "details" | "messages">>;

@@ -11,7 +11,7 @@ import { readQuotedMessage } from "@gossip-glomers/checkers";
 import {
   bodyField,
   isExactRecord,
-  Journal,
+  MessageIndex,
   type NodeFaultEvent,
   printExactJson,
   type Run,
@@ -57,7 +57,7 @@ function findRepeatedInit(run: Run, node: string, client: string): PrintedInput 
 }
 
 function listInputs(run: Run, node: string): readonly SendEvent[] {
-  return Journal.of(run)
+  return MessageIndex.of(run)
     .deliveriesTo(node)
     .map(({ message }) => message);
 }

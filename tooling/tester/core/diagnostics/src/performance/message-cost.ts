@@ -17,7 +17,7 @@ import {
   isBetweenNodes,
   isDefaultNodeName,
   isExactRecord,
-  Journal,
+  MessageIndex,
   maxBy,
   type Nanoseconds,
   printExactJson,
@@ -55,7 +55,7 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
   // Base the advice only on requests between nodes, because the advice is about gossip.
   const requests = messages
     .filter(isBetweenNodes)
-    .filter((message) => isExactRecord(message.body) && !Journal.of(run).isReply(message));
+    .filter((message) => isExactRecord(message.body) && !MessageIndex.of(run).isReply(message));
 
   // Report empty requests on their own: they carry no value, so a cost per value would mislead.
   //

@@ -12,7 +12,7 @@ import {
   findOutcome,
   isClient,
   isValidErrorCode,
-  Journal,
+  MessageIndex,
   printExactJson,
   type Run,
   type SendEvent,
@@ -67,7 +67,7 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
  */
 function describeRefusals(run: Run, reply: SendEvent): readonly Phrase[] {
   const received = clientRequests(run).filter(({ node }) => node === senderOf(reply));
-  const request = Journal.of(run).requestOf(reply);
+  const request = MessageIndex.of(run).requestOf(reply);
   const sameType = received.filter(
     (other) => request !== undefined && typeOf(other.request) === typeOf(request),
   );

@@ -26,10 +26,10 @@ import {
   hasReturned,
   isInForce,
   isVector,
-  Journal,
   listCrashes,
   listReactions,
   listStops,
+  MessageIndex,
   type Nanoseconds,
   type Operation,
   type Run,
@@ -141,7 +141,7 @@ export function findFailureReason(run: Run, completion: Operation): CauseWithSte
  */
 export function hangsEvenIfCallsReturn(run: Run, hanging: SendEvent, { facts }: UnansweredCall): boolean {
   const isSimilarCall = (call: SendEvent): boolean =>
-    Journal.of(run).isRequest(call) && typeOf(call) === facts[0].params.type;
+    MessageIndex.of(run).isRequest(call) && typeOf(call) === facts[0].params.type;
   return clientRequests(run).some(({ request, reply, hasTimedOut, until }) => {
     if (typeOf(request) !== typeOf(hanging) || reply !== undefined || !hasTimedOut) return false;
     return (
@@ -199,14 +199,14 @@ export function describeErrorOutcome(run: Run, completion: Operation): Phrase | 
  * that node never receives a next message.
  */
 export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseconds): UnansweredCall | null {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const calls = [...listReactions(run, request)];
   // The loop also visits the calls that it appends.
   for (const call of calls) {
-    if (call.at > until || call.dest === request.dest || !journal.isRequest(call)) continue;
+    if (call.at > until || call.dest === request.dest || !messageIndex.isRequest(call)) continue;
     const outcome = findOutcome(run, call, until);
     if (!hasReturned(outcome)) return describeUnansweredCall(call, outcome);
-    const reply = journal.replyTo(call);
+    const reply = messageIndex.replyTo(call);
     const next = reply === undefined ? [] : listReactions(run, reply);
     calls.push(...next.filter((later) => later.id > call.id && findOnlyInput(run, later) === reply));
   }
@@ -215,7 +215,7 @@ export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseco
 
 /** Describes the peer or service call, if any, that the node's `init` handler is still waiting for. */
 export function findCallBlockingInit(run: Run, node: string): PhraseOf<"call-unanswered"> | null {
-  const init = Journal.of(run)
+  const init = MessageIndex.of(run)
     .deliveriesTo(node)
     .find(({ message }) => typeOf(message) === "init");
   return (init && findUnansweredCall(run, init.message, Number.POSITIVE_INFINITY))?.facts[0] ?? null;

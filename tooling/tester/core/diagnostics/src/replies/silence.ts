@@ -15,8 +15,8 @@ import {
   findOutcome,
   hasReturned,
   isClient,
-  Journal,
   listSentBeforeNextInput,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -34,7 +34,7 @@ import { describeUnansweredCall, hangsEvenIfCallsReturn } from "./failed-operati
  * list. There are no cited messages if the request led to no further traffic.
  */
 export function explainUnanswered(run: Run, request: SendEvent): Cause {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const timeout = clientRequests(run).find((asked) => asked.request === request)?.until;
   const until = Math.min(timeout ?? Number.POSITIVE_INFINITY, run.events.at(-1)?.at ?? 0);
   const calls = traceCalls(run, request, until);
@@ -45,7 +45,7 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
     return { facts: [], cited: listLastExchanges(run, calls) };
 
   const pending = calls.findLast(
-    (call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, until)),
+    (call) => messageIndex.isRequest(call) && !hasReturned(findOutcome(run, call, until)),
   );
   if (pending !== undefined) {
     const outcome = findOutcome(run, pending, until);
@@ -64,12 +64,14 @@ function explainSilenceAfterReply(
   calls: readonly SendEvent[],
   until: Nanoseconds,
 ): Cause {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const replies = calls
-    .flatMap((call) => journal.replyTo(call) ?? [])
+    .flatMap((call) => messageIndex.replyTo(call) ?? [])
     .filter(({ id }) => run.deliveries.has(id));
-  const last = replies.sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b)).at(-1);
-  const call = last && journal.requestOf(last);
+  const last = replies
+    .sort((a, b) => messageIndex.arrivalPosition(a) - messageIndex.arrivalPosition(b))
+    .at(-1);
+  const call = last && messageIndex.requestOf(last);
   if (last === undefined || call === undefined) return { facts: [] };
   const cited = [...listLastExchanges(run, calls), last];
   // If the call had a wrong `src`, its reply went to another node. Do not blame the caller for ignoring that
@@ -100,13 +102,13 @@ function describeCall(call: SendEvent) {
  * request.
  */
 function hasStoppedWorkAfter(run: Run, input: SendEvent, until: Nanoseconds): boolean {
-  const journal = Journal.of(run);
-  const start = journal.arrivalPosition(input) + 1;
-  const end = journal.positionAt(until + 1);
-  const inputs = journal.deliveriesBetween(input.dest, start, end);
-  return journal
+  const messageIndex = MessageIndex.of(run);
+  const start = messageIndex.arrivalPosition(input) + 1;
+  const end = messageIndex.positionAt(until + 1);
+  const inputs = messageIndex.deliveriesBetween(input.dest, start, end);
+  return messageIndex
     .sentBetween(input.dest, start, end)
-    .every((message, index) => (inputs[index]?.position ?? end) < journal.sendPosition(message));
+    .every((message, index) => (inputs[index]?.position ?? end) < messageIndex.sendPosition(message));
 }
 
 /**
@@ -114,10 +116,10 @@ function hasStoppedWorkAfter(run: Run, input: SendEvent, until: Nanoseconds): bo
  * reads replies at all, whatever their type.
  */
 function noteAllRepliesIgnored(run: Run, reply: SendEvent): readonly Phrase[] {
-  const journal = Journal.of(run);
-  const replies = journal
+  const messageIndex = MessageIndex.of(run);
+  const replies = messageIndex
     .sentBy(senderOf(reply))
-    .filter((other) => !isClient(other.dest) && run.deliveries.has(other.id) && journal.isReply(other));
+    .filter((other) => !isClient(other.dest) && run.deliveries.has(other.id) && messageIndex.isReply(other));
   const isIgnored = (other: SendEvent) => listSentBeforeNextInput(run, other).length === 0;
   if (replies.length < 2 || !replies.every(isIgnored)) return [];
   return [phrase("silent-after-every-reply", { callee: senderOf(reply), count: replies.length })];
@@ -128,12 +130,12 @@ function noteAllRepliesIgnored(run: Run, reply: SendEvent): readonly Phrase[] {
  * `last`.
  */
 function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], last: SendEvent): Cause {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const isSame = (call: SendEvent) => identifyCall(call) === identifyCall(last);
   const iteration = calls.slice(0, calls.findIndex(isSame) + 1);
   const first = iteration.at(-1) ?? last;
   const requestByCall = attributeCalls(run, request.dest);
-  const copies = journal
+  const copies = messageIndex
     .sentBy(request.dest)
     .filter(
       (call) => call.id >= first.id && isSame(call) && (requestByCall.get(call) ?? request) === request,
@@ -144,7 +146,7 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
   // tell which client request caused the call.
   const untraced = copies.findLast((call) => !requestByCall.has(call));
   const mayIncludeOthers = untraced !== undefined && hasOtherUnansweredRequest(run, request, untraced.at);
-  const replies = copies.flatMap((call) => journal.replyTo(call) ?? []);
+  const replies = copies.flatMap((call) => messageIndex.replyTo(call) ?? []);
   const codes = new Set(
     replies.map((reply) => (typeOf(reply) === "error" ? bodyField(reply, "code") : null)),
   );
@@ -172,16 +174,18 @@ function hasOtherUnansweredRequest(run: Run, request: SendEvent, at: Nanoseconds
  * received before going silent. If the handler for that message is stuck in an RPC, we blame the RPC.
  */
 export function explainStop(run: Run, request: SendEvent): Cause | undefined {
-  const journal = Journal.of(run);
-  const inputs = journal.deliveriesTo(request.dest).map(({ message }) => message);
+  const messageIndex = MessageIndex.of(run);
+  const inputs = messageIndex.deliveriesTo(request.dest).map(({ message }) => message);
   const lastAnsweredIndex = inputs.findLastIndex((input) => findOutcome(run, input).reply !== undefined);
   const firstIgnoredIndex = inputs.findIndex(
-    (input, index) => index > lastAnsweredIndex && journal.isRequest(input),
+    (input, index) => index > lastAnsweredIndex && messageIndex.isRequest(input),
   );
   const last = inputs[firstIgnoredIndex - 1];
   if (last === undefined || firstIgnoredIndex > inputs.indexOf(request)) return undefined;
   const calls = traceCalls(run, last, request.at);
-  const pending = calls.findLast((call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call)));
+  const pending = calls.findLast(
+    (call) => messageIndex.isRequest(call) && !hasReturned(findOutcome(run, call)),
+  );
   if (pending === undefined) return undefined;
   const wait = describeUnansweredCall(pending, findOutcome(run, pending));
   return {

@@ -8,7 +8,7 @@
 import {
   findUnmatchedReplies,
   isClient,
-  Journal,
+  MessageIndex,
   type NodeFault,
   type Run,
   type SetupFailure,
@@ -141,16 +141,18 @@ function findUserError(run: Run, node: string): Phrase | null {
  */
 function hasRepliedLate(run: Run, { node, type }: FailedRequest): boolean {
   if (findUnmatchedReplies(run).length > 0) return false;
-  const journal = Journal.of(run);
-  const request = journal.deliveriesTo(node).findLast(({ message }) => typeOf(message) === type)?.message;
+  const messageIndex = MessageIndex.of(run);
+  const request = messageIndex
+    .deliveriesTo(node)
+    .findLast(({ message }) => typeOf(message) === type)?.message;
   if (request === undefined) return false;
   const hasFault = run.nodeFaults.some(
     (event) =>
       event.node === node && event.fault.fault === "late-reply" && event.fault.client === request.src,
   );
-  return hasFault || journal.replyTo(request) !== undefined;
+  return hasFault || messageIndex.replyTo(request) !== undefined;
 }
 
 function hasPrinted(run: Run, node: string): boolean {
-  return run.nodeFaults.some((event) => event.node === node) || Journal.of(run).sentBy(node).length > 0;
+  return run.nodeFaults.some((event) => event.node === node) || MessageIndex.of(run).sentBy(node).length > 0;
 }

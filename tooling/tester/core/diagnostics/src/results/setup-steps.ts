@@ -1,6 +1,6 @@
 /** Explains a run that failed during setup. Such a run has no verdict or findings. */
 import { checkNodeFaults } from "@gossip-glomers/checkers";
-import { isClient, Journal, listCrashes, type Run, type SendEvent, typeOf } from "@gossip-glomers/trace";
+import { isClient, listCrashes, MessageIndex, type Run, type SendEvent, typeOf } from "@gossip-glomers/trace";
 import { renderStep, type StoryStep } from "../finding/story.ts";
 import { type LogEntry, listEntriesByNode } from "../logs/entries.ts";
 import { drawStart } from "../steps/fault-steps.ts";
@@ -77,11 +77,11 @@ export function describeRestart(run: Run, node: string): readonly Phrase[] {
  * once, and other nodes may not have had time to reply.
  */
 function findFailedRequest(run: Run): SendEvent | undefined {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const requests = [...run.messages.values()].filter(({ src }) => isClient(src));
   const refused = requests.find((request) => {
-    const reply = journal.replyTo(request);
+    const reply = messageIndex.replyTo(request);
     return reply !== undefined && typeOf(reply) === "error";
   });
-  return refused ?? requests.find((request) => journal.replyTo(request) === undefined);
+  return refused ?? requests.find((request) => messageIndex.replyTo(request) === undefined);
 }

@@ -11,8 +11,8 @@ import {
   exchangeOf,
   type Fault,
   findOutcome,
-  Journal,
   listCrashes,
+  MessageIndex,
   type Operation,
   type Run,
   type SendEvent,
@@ -89,8 +89,8 @@ function mayFollowFromLoss(run: Run, failure: Operation): boolean {
   const { request, reply } = exchangeOf(run, failure.index);
   if (request === undefined) return false;
   if (reply !== undefined && hasRejectionCode(reply)) return false;
-  const journal = Journal.of(run);
-  return journal.sentDuring(request.dest, request.at, failure.time).some((message) => {
+  const messageIndex = MessageIndex.of(run);
+  return messageIndex.sentDuring(request.dest, request.at, failure.time).some((message) => {
     const outcome = findOutcome(run, message);
     return "reason" in outcome && outcome.reason !== "down";
   });

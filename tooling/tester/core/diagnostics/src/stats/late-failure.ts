@@ -5,7 +5,7 @@
 import {
   exchangeOf,
   isBetweenNodes,
-  Journal,
+  MessageIndex,
   type Operation,
   type Run,
   type SendEvent,
@@ -56,9 +56,10 @@ function listLastExchange(run: Run, { time }: Operation): readonly SendEvent[] {
     (message) => message.at <= time && isBetweenNodes(message),
   );
   if (last === undefined) return [];
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const hadArrived = (message: SendEvent): boolean =>
-    journal.arrivalPosition(message) < journal.sendPosition(last);
-  const previous = journal.requestOf(last) ?? journal.sentOnLink(last.dest, last.src).findLast(hadArrived);
+    messageIndex.arrivalPosition(message) < messageIndex.sendPosition(last);
+  const previous =
+    messageIndex.requestOf(last) ?? messageIndex.sentOnLink(last.dest, last.src).findLast(hadArrived);
   return previous === undefined ? [last] : [previous, last];
 }

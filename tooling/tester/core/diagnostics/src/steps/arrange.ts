@@ -1,5 +1,5 @@
 /** Selects and orders the steps of a story. */
-import { Journal, type Run, type SendEvent } from "@gossip-glomers/trace";
+import { MessageIndex, type Run, type SendEvent } from "@gossip-glomers/trace";
 import type { Step, StepFields } from "../finding/story.ts";
 
 /** A diagram with more steps no longer fits a screen together with its explanation. */
@@ -42,10 +42,10 @@ export function compareMoments(run: Run, a: Moment, b: Moment): number {
 function findPosition(run: Run, { message, operation, position }: Moment): number {
   if (position !== undefined) return position;
   const sent = message === undefined ? undefined : run.messages.get(message);
-  if (sent !== undefined) return Journal.of(run).sendPosition(sent);
+  if (sent !== undefined) return MessageIndex.of(run).sendPosition(sent);
   const event = operation === undefined ? undefined : run.operationEvents.get(operation);
   if (event?.op.process !== "nemesis") return Number.MAX_VALUE;
-  return run.events.indexOf(event, Journal.of(run).positionAt(event.at));
+  return run.events.indexOf(event, MessageIndex.of(run).positionAt(event.at));
 }
 
 export function findStepMessage(run: Run, { message }: Pick<Step, "message">): SendEvent | undefined {

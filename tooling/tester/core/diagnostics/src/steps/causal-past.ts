@@ -12,7 +12,7 @@ import {
   fingerprintFields,
   isBetweenNodes,
   isService,
-  Journal,
+  MessageIndex,
   type Run,
   type SendEvent,
   senderOf,
@@ -56,10 +56,10 @@ export function* walkCausalPast(
   steps: readonly Step[],
   { key, waiting }: FailureTopic,
 ): Generator<SendEvent> {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const toMoment = (message: SendEvent): Moment => ({
     node: senderOf(message),
-    position: journal.sendPosition(message),
+    position: messageIndex.sendPosition(message),
   });
   const cited = listStepMessages(run, steps).filter(isBetweenNodes);
   const queue = cited.map(toMoment);
@@ -68,8 +68,8 @@ export function* walkCausalPast(
     const reply = findStepMessage(run, wrong);
     const isSentByWrongNode = reply !== undefined && senderOf(reply) === wrong.node;
     const position = isSentByWrongNode
-      ? journal.sendPosition(reply)
-      : journal.positionAt(waiting?.at ?? wrong.at);
+      ? messageIndex.sendPosition(reply)
+      : messageIndex.positionAt(waiting?.at ?? wrong.at);
     queue.unshift({ node: wrong.node, position });
   }
 
@@ -104,7 +104,7 @@ function listWrites(run: Run, steps: readonly Step[]): readonly Write[] {
     const event = operation === undefined ? undefined : run.operationEvents.get(operation);
     if (role !== "request" || event?.node === undefined || event.request === undefined) continue;
     const values = listWrittenValues(event.op);
-    const position = Journal.of(run).arrivalPosition({ id: event.request });
+    const position = MessageIndex.of(run).arrivalPosition({ id: event.request });
     if (values.length > 0) writes.push({ node: event.node, position, values });
   }
   return writes;
@@ -118,7 +118,7 @@ function listWrites(run: Run, steps: readonly Step[]): readonly Write[] {
 function listInputs(run: Run, moment: Moment, writes: readonly Write[], key?: string): readonly SendEvent[] {
   const carriers = writes.flatMap((write) => findCarrier(run, write, moment, key) ?? []);
   const since = writes.length === 0 ? 0 : Math.min(...writes.map(({ position }) => position));
-  const received = Journal.of(run)
+  const received = MessageIndex.of(run)
     .deliveriesBetween(moment.node, since, moment.position)
     .slice(-MAX_SEARCHED_INPUTS)
     .map(({ message }) => message)
@@ -139,7 +139,7 @@ function findCarrier(run: Run, write: Write, moment: Moment, key?: string): Send
   const mayCarryWrite = (message: SendEvent): boolean =>
     key === undefined ||
     write.values.some(([value, writtenKey]) => mayCarry(message, [value, writtenKey ?? null]));
-  const candidates = Journal.of(run)
+  const candidates = MessageIndex.of(run)
     .sentBetween(write.node, write.position, moment.position)
     .filter(({ dest }) => dest === moment.node)
     .slice(0, MAX_SEARCHED_INPUTS);
@@ -168,7 +168,7 @@ export function hasFields(message: SendEvent): boolean {
 export function nameSeries(run: Run, message: SendEvent): string {
   const { dest } = message;
   const src = senderOf(message);
-  const call = isService(src) ? (Journal.of(run).requestOf(message) ?? message) : message;
+  const call = isService(src) ? (MessageIndex.of(run).requestOf(message) ?? message) : message;
   const key = isService(call.dest) ? printKey(call) : "";
   const fate = `${findDisturbance(run, message)?.kind} ${classifyOutcome(run, message)}`;
   return `${src} ${dest} ${typeOf(message)} ${key} ${fate}`;

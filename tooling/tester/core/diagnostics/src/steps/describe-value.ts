@@ -69,7 +69,7 @@ export function describeDissemination(
     (earlier) =>
       senderOf(earlier) === from &&
       earlier.dest === to &&
-      flow.journal.arrivalPosition(earlier) < flow.journal.sendPosition(message),
+      flow.messageIndex.arrivalPosition(earlier) < flow.messageIndex.sendPosition(message),
   );
   const carries = phrase(isRepeat ? "step-carries-value-again" : "step-carries-value", { from, to });
   return appendDeliveryOutcome(run, id, carries);

@@ -13,7 +13,7 @@ import {
   exchangeOf,
   fingerprintFields,
   isService,
-  Journal,
+  MessageIndex,
   type Operation,
   type Run,
   type SendEvent,
@@ -130,7 +130,7 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
       role === "lost" && node === senderOf(request) && to === request.dest;
     if (steps.some(isLossOnSameLink)) return false;
     // Filter out heartbeats, which may be sent at the same time as the relevant messages.
-    const isCall = Journal.of(run).isRequest(request);
+    const isCall = MessageIndex.of(run).isRequest(request);
     const isRelevant = isCall || appearsInStory(request.dest, steps) || carriesWrite(request, operation);
     return isRelevant && !wasRedelivered(run, request, operation, wrong);
   });
@@ -148,9 +148,9 @@ function wasRedelivered(run: Run, lost: SendEvent, operation: Operation, wrong: 
     (other) => other.type === "invoke" && other.index !== index && isSameDatum(other.value, value),
   );
   if (isRepeated) return false;
-  const journal = Journal.of(run);
-  return journal
-    .deliveriesBetween(lost.dest, journal.sendPosition(lost), journal.positionAt(wrong.at + 1) - 1)
+  const messageIndex = MessageIndex.of(run);
+  return messageIndex
+    .deliveriesBetween(lost.dest, messageIndex.sendPosition(lost), messageIndex.positionAt(wrong.at + 1) - 1)
     .some(({ message }) => typeOf(message) === typeOf(lost) && mayCarry(message, value));
 }
 
@@ -163,8 +163,8 @@ function listRelevantServiceKeys(
   handlers: readonly Handler[],
   steps: readonly Step[],
 ): ReadonlySet<string> {
-  const journal = Journal.of(run);
-  const calls = listStepMessages(run, steps).map((message) => journal.requestOf(message) ?? message);
+  const messageIndex = MessageIndex.of(run);
+  const calls = listStepMessages(run, steps).map((message) => messageIndex.requestOf(message) ?? message);
   for (const { operation, exchanges } of handlers) {
     const storingExchange = exchanges.find(({ request }) => storesWrite(request, operation));
     if (storingExchange !== undefined) calls.push(storingExchange.request);

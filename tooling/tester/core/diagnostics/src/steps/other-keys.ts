@@ -9,7 +9,7 @@ import {
   type Datum,
   findDisturbance,
   involvesClient,
-  Journal,
+  MessageIndex,
   type Run,
   type SendEvent,
 } from "@gossip-glomers/trace";
@@ -54,11 +54,11 @@ export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story):
     } else shownWrites.push(...writes);
   }
 
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   for (const message of run.messages.values()) {
     if (involvesClient(message) || findDisturbance(run, message) !== undefined) continue;
     if (mayCarryAny(message, shownWrites)) continue;
-    const request = journal.requestOf(message);
+    const request = messageIndex.requestOf(message);
     const isOmitted = request === undefined ? mayCarryAny(message, omittedWrites) : ids.has(request.id);
     if (isOmitted) ids.add(message.id);
   }

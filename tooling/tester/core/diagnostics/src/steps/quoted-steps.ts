@@ -7,7 +7,7 @@ import {
   isClient,
   isExactRecord,
   isKvService,
-  Journal,
+  MessageIndex,
   printExactJson,
   type Run,
   type SendEvent,
@@ -64,7 +64,7 @@ export function appendDeliveryOutcome(run: Run, messageId: number, step: Phrase)
 
 /** Whether the sentence for a service's reply also describes the request. */
 export function repeatsRequest(run: Run, reply: SendEvent): boolean {
-  const request = Journal.of(run).requestOf(reply);
+  const request = MessageIndex.of(run).requestOf(reply);
   if (!isExactRecord(request?.body) || !isWellFormed(request.body)) return false;
   const hasFailedRead = typeOf(request) === "read" && typeOf(reply) === "error";
   return !hasFailedRead || bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
@@ -80,7 +80,7 @@ function describeServiceMessage(
   key: string | undefined,
   written: readonly BodyValue[],
 ): Phrase | null {
-  const request = isKvService(message.src) ? Journal.of(run).requestOf(message) : message;
+  const request = isKvService(message.src) ? MessageIndex.of(run).requestOf(message) : message;
   if (!isExactRecord(request?.body) || !isKvService(request.dest)) return null;
   if (!isWellFormed(request.body)) return null;
   const { type } = request.body;

@@ -6,8 +6,8 @@ import {
   bodyField,
   fingerprintFields,
   isClient,
-  Journal,
   listCrashes,
+  MessageIndex,
   perRun,
   type Run,
   type SendEvent,
@@ -33,13 +33,13 @@ export function describeReusedId(run: Run, steps: readonly StepFields[]): readon
  * request with the same `msg_id`, and differs from the real reply.
  */
 export function findMistakableReply(run: Run, request: SendEvent): SendEvent | undefined {
-  const journal = Journal.of(run);
-  if (!journal.isRequest(request) || isClient(request.src)) return undefined;
-  const own = journal.replyTo(request);
+  const messageIndex = MessageIndex.of(run);
+  if (!messageIndex.isRequest(request) || isClient(request.src)) return undefined;
+  const own = messageIndex.replyTo(request);
   // Ignore identical requests, because a retry may keep its id.
   return listRequestsWithSameId(run, request)
     .filter((other) => identify(other) !== identify(request) && (own === undefined || other.id < own.id))
-    .flatMap((other) => journal.replyTo(other) ?? [])
+    .flatMap((other) => messageIndex.replyTo(other) ?? [])
     .find((reply) => reply.id > request.id && (own === undefined || identify(reply) !== identify(own)));
 }
 
@@ -47,12 +47,14 @@ export function findMistakableReply(run: Run, request: SendEvent): SendEvent | u
 const getIndexes = perRun(() => new Map<string, ReadonlyMap<unknown, readonly SendEvent[]>>());
 
 function listRequestsWithSameId(run: Run, request: SendEvent): readonly SendEvent[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const messagesById = getIndexes(run).getOrInsertComputed(senderOf(request), (sender) =>
-    Map.groupBy(journal.sentBy(sender), (message) => bodyField(message, "msg_id")),
+    Map.groupBy(messageIndex.sentBy(sender), (message) => bodyField(message, "msg_id")),
   );
   const candidates = messagesById.get(bodyField(request, "msg_id")) ?? [];
-  return candidates.filter((other) => journal.isRequest(other) && !hasRestartedBetween(run, request, other));
+  return candidates.filter(
+    (other) => messageIndex.isRequest(other) && !hasRestartedBetween(run, request, other),
+  );
 }
 
 function identify(message: SendEvent): string {

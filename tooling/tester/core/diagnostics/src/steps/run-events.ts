@@ -8,8 +8,8 @@ import {
   fingerprintFields,
   involvesClient,
   isKvService,
-  Journal,
   listFaults,
+  MessageIndex,
   type OperationEvent,
   printEdn,
   type Run,
@@ -104,11 +104,11 @@ function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean 
   const { request, reply } = exchangeOf(run, op.index);
   if (!isReadOnly(op) || request === undefined || request.dest === end.node) return false;
   if (reply === undefined || !isSentAfter(run, reply, end)) return false;
-  const journal = Journal.of(run);
-  const sent = journal.sentBetween(
+  const messageIndex = MessageIndex.of(run);
+  const sent = messageIndex.sentBetween(
     request.dest,
-    journal.sendPosition(request),
-    journal.positionAt(end.at + 1),
+    messageIndex.sendPosition(request),
+    messageIndex.positionAt(end.at + 1),
   );
   return sent.every((message) => isSentAfter(run, message, end));
 }
@@ -142,13 +142,13 @@ function joinRequestAndReply(run: Run, { op }: OperationEvent, steps: readonly S
   const [asked, answered] = steps;
   if (request === undefined || reply === undefined || asked === undefined || answered?.message !== reply.id)
     return steps;
-  const journal = Journal.of(run);
-  const from = journal.arrivalPosition(request) + 1;
-  const to = journal.sendPosition(reply) - 1;
+  const messageIndex = MessageIndex.of(run);
+  const from = messageIndex.arrivalPosition(request) + 1;
+  const to = messageIndex.sendPosition(reply) - 1;
   const isAtomic =
     senderOf(reply) === request.dest &&
-    journal.sentBetween(senderOf(reply), from, to).length === 0 &&
-    journal.deliveriesBetween(senderOf(reply), from, to).length === 0;
+    messageIndex.sentBetween(senderOf(reply), from, to).length === 0 &&
+    messageIndex.deliveriesBetween(senderOf(reply), from, to).length === 0;
   if (!isAtomic) return steps;
   const both = phrase("step-and-reply", { step: asked.phrase, reply: answered.phrase });
   return [cite({ ...answered, phrase: both })];
@@ -164,13 +164,13 @@ function listServerMessages(
   cited: readonly Step[],
   omitted: ReadonlySet<number>,
 ): readonly Foldable[] {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const citedIds = new Set(cited.map(({ message }) => message));
   const events: Foldable[] = [];
   for (const message of run.messages.values()) {
     if (involvesClient(message) || isSentAfter(run, message, end) || citedIds.has(message.id)) continue;
     if (omitted.has(message.id)) continue;
-    const reply = isKvService(message.dest) ? journal.replyTo(message) : undefined;
+    const reply = isKvService(message.dest) ? messageIndex.replyTo(message) : undefined;
     const isRepeatedByReply =
       reply !== undefined && !isSentAfter(run, reply, end) && repeatsRequest(run, reply);
     if (isRepeatedByReply && findDisturbance(run, message) === undefined) continue;
@@ -180,7 +180,7 @@ function listServerMessages(
 }
 
 function toFoldable(run: Run, message: SendEvent): Foldable {
-  const call = isKvService(message.src) ? Journal.of(run).requestOf(message) : undefined;
+  const call = isKvService(message.src) ? MessageIndex.of(run).requestOf(message) : undefined;
   return {
     at: message.at,
     series: `${nameSeries(run, message)} ${call && typeOf(call)}`,

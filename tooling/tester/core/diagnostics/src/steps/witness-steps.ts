@@ -7,7 +7,14 @@
  * the handlers sent.
  */
 
-import { exchangeOf, isClient, Journal, type Run, type SendEvent, senderOf } from "@gossip-glomers/trace";
+import {
+  exchangeOf,
+  isClient,
+  MessageIndex,
+  type Run,
+  type SendEvent,
+  senderOf,
+} from "@gossip-glomers/trace";
 import { findHandling } from "../evidence/handling.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
@@ -102,7 +109,7 @@ function listOperationSteps(
 function findRootCause(run: Run, { cause, rootCause }: Witness, cited: readonly SendEvent[]) {
   const blamed = rootCause ?? (cause?.isInternal ? undefined : cited.at(-1));
   if (blamed === undefined || cause?.endsInSilence) return blamed;
-  return isClient(senderOf(blamed)) ? Journal.of(run).replyTo(blamed) : blamed;
+  return isClient(senderOf(blamed)) ? MessageIndex.of(run).replyTo(blamed) : blamed;
 }
 
 function showMessage(run: Run, witness: Witness, message: SendEvent): Step {

@@ -9,7 +9,7 @@ import { checkNodeFaults } from "@gossip-glomers/checkers";
 import {
   bodyField,
   isClient,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type NodeFault,
   type Run,
@@ -141,7 +141,7 @@ function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEv
   const circumstances =
     hasJournal && !isUnproven ? facts.flatMap((fact) => restateWithoutTime(node, fact)) : [];
 
-  const hasStarted = hasOperations || Journal.of(run).sentBy(node).length > 0;
+  const hasStarted = hasOperations || MessageIndex.of(run).sentBy(node).length > 0;
   const lastOutput = isErrorKnown ? [] : quoteLastTextLine(stdout);
   return {
     facts: [...cause, ...circumstances],
@@ -196,9 +196,11 @@ function restateWithoutTime(node: string, fact: Phrase): readonly Phrase[] {
  * may be routine logging.
  */
 function mayBeRoutineLog(run: Run, suspect: SendEvent): boolean {
-  const journal = Journal.of(run);
-  const first = journal.deliveriesTo(suspect.dest).find(({ message }) => typeOf(message) === typeOf(suspect));
-  return first?.message !== suspect || journal.replyTo(suspect) !== undefined;
+  const messageIndex = MessageIndex.of(run);
+  const first = messageIndex
+    .deliveriesTo(suspect.dest)
+    .find(({ message }) => typeOf(message) === typeOf(suspect));
+  return first?.message !== suspect || messageIndex.replyTo(suspect) !== undefined;
 }
 
 /**
@@ -206,13 +208,13 @@ function mayBeRoutineLog(run: Run, suspect: SendEvent): boolean {
  * to a dead process.
  */
 function listEventsUntilExit(run: Run, node: string): readonly TraceEvent[] {
-  const journal = Journal.of(run);
-  const requests = journal.deliveriesTo(node).filter(({ message }) => isClient(message.src));
-  const lastAnswered = requests.findLastIndex(({ message }) => journal.replyTo(message) !== undefined);
+  const messageIndex = MessageIndex.of(run);
+  const requests = messageIndex.deliveriesTo(node).filter(({ message }) => isClient(message.src));
+  const lastAnswered = requests.findLastIndex(({ message }) => messageIndex.replyTo(message) !== undefined);
   const ignored = requests[lastAnswered + 1];
   if (ignored === undefined) return run.events;
-  const lastSent = journal.sentBy(node).at(-1);
-  const lastSentPosition = lastSent === undefined ? 0 : journal.sendPosition(lastSent);
+  const lastSent = messageIndex.sentBy(node).at(-1);
+  const lastSentPosition = lastSent === undefined ? 0 : messageIndex.sendPosition(lastSent);
   return run.events.slice(0, Math.max(ignored.position, lastSentPosition) + 1);
 }
 
@@ -260,14 +262,14 @@ function explainTimeout(node: string, request: SendEvent | undefined, evidence: 
 function explainFailedRequest(crash: Crash<"other">, evidence: CrashEvidence): Explanation | null {
   const { run } = evidence;
   if (run.history.length > 0) return null;
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const requests = [...run.messages.values()].filter(({ src }) => isClient(src));
   for (const request of requests) {
-    const reply = journal.replyTo(request);
+    const reply = messageIndex.replyTo(request);
     const explanation = reply && explainWrongReply(run, request, reply);
     if (explanation) return explanation;
   }
-  const unanswered = requests.find((request) => journal.replyTo(request) === undefined);
+  const unanswered = requests.find((request) => messageIndex.replyTo(request) === undefined);
   if (unanswered === undefined || !isTimeout(crash)) return null;
   const params = { node: unanswered.dest, type: typeOf(unanswered) };
   const { facts = [], ...timeout } = explainTimeout(params.node, unanswered, evidence);

@@ -19,7 +19,7 @@ import {
   findUnmatchedReplies,
   isClient,
   isService,
-  Journal,
+  MessageIndex,
   type NodeFaultEvent,
   perRun,
   type Run,
@@ -70,7 +70,7 @@ const findDuplicateReplies: (run: Run) => readonly DuplicateReply[] = perRun((ru
   // `late-reply` fault.
   for (const fault of run.nodeFaults) {
     const request = findLateRequest(run, fault)?.request;
-    const first = request === undefined ? undefined : Journal.of(run).replyTo(request);
+    const first = request === undefined ? undefined : MessageIndex.of(run).replyTo(request);
     if (request !== undefined && first !== undefined) duplicates.push({ request, first, second: fault });
   }
   return duplicates;
@@ -87,11 +87,11 @@ function isContradictory({ first, second }: DuplicateReply): boolean {
  */
 function findDeliveredDuplicates(run: Run): DuplicateReply[] {
   if (areRepliesInOrder(run)) return [];
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const duplicates: DuplicateReply[] = [];
   for (const second of run.messages.values()) {
-    const request = isClient(second.dest) ? journal.requestOf(second) : undefined;
-    const first = request && journal.replyTo(request);
+    const request = isClient(second.dest) ? messageIndex.requestOf(second) : undefined;
+    const first = request && messageIndex.replyTo(request);
     if (request === undefined || first === undefined) continue;
     if (first.id < second.id) duplicates.push({ request, first, second });
   }
@@ -99,7 +99,7 @@ function findDeliveredDuplicates(run: Run): DuplicateReply[] {
 }
 
 /**
- * A quick check that rules out duplicates without the cost of building the journal. True if every message to
+ * A quick check that rules out duplicates without the cost of building the message index. True if every message to
  * a client is a node's reply, and each client sees increasing `in_reply_to` values.
  */
 function areRepliesInOrder(run: Run): boolean {

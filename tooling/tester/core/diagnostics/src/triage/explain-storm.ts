@@ -30,7 +30,7 @@ import {
   findOutcome,
   fingerprintMessage,
   hasFaults,
-  Journal,
+  MessageIndex,
   type Run,
   type SendEvent,
   typeOf,
@@ -75,7 +75,7 @@ function explainEndlessRetries(run: Run, storm: Storm, retries: EndlessRetries):
       headline: describeVolume(storm),
       facts: [
         phrase("retries-never-answered", { type: typeOf(first) }),
-        ...(hasWrongSrc(Journal.of(run).sentOnLink(first.src, first.dest)) ? [] : [resending]),
+        ...(hasWrongSrc(MessageIndex.of(run).sentOnLink(first.src, first.dest)) ? [] : [resending]),
       ],
       steps: listWitnessSteps(run, { messages: [first, second], rootCause: first }),
       node: null,
@@ -118,7 +118,7 @@ function explainTraffic(run: Run, { replyChain, loop, repetition }: Storm): Traf
   const first = replyChain?.[0];
   if (replyChain !== null && first !== undefined) {
     const link = { from: first.src, to: first.dest };
-    const origin = Journal.of(run).requestOf(first);
+    const origin = MessageIndex.of(run).requestOf(first);
     return {
       facts: hasWrongSrc(replyChain)
         ? []
@@ -150,7 +150,7 @@ function explainRepetition(run: Run, mostRepeated: Repetition): TrafficCause {
 
 /** Lists the calls of a retry loop: every message with the same sender, receiver and key as `first`. */
 function listCallsOfLoop(run: Run, { first }: Repetition): readonly SendEvent[] {
-  const sent = Journal.of(run).sentOnLink(first.src, first.dest);
+  const sent = MessageIndex.of(run).sentOnLink(first.src, first.dest);
   return sent.filter((message) => printKey(message) === printKey(first));
 }
 
@@ -208,7 +208,7 @@ interface ResendingMistake {
 function findResendingMistake(run: Run, mostRepeated: Repetition): ResendingMistake | undefined {
   const { src, dest } = mostRepeated.first;
   const type = typeOf(mostRepeated.first);
-  const sent = Journal.of(run)
+  const sent = MessageIndex.of(run)
     .sentOnLink(src, dest)
     .filter((message) => typeOf(message) === type);
   const groups = [...Map.groupBy(sent, fingerprintMessage).values()].filter(
@@ -228,17 +228,17 @@ function findResendingMistake(run: Run, mostRepeated: Repetition): ResendingMist
  * retry loop that reuses one expired context.
  */
 function explainMissingPause(run: Run, repetition: Repetition): ResendingMistake | undefined {
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   const { first, copies } = repetition;
-  const firstReplyPosition = listRepliesToCopies(journal, repetition).reduce(
-    (earliest, reply) => Math.min(earliest, journal.arrivalPosition(reply)),
+  const firstReplyPosition = listRepliesToCopies(messageIndex, repetition).reduce(
+    (earliest, reply) => Math.min(earliest, messageIndex.arrivalPosition(reply)),
     Number.POSITIVE_INFINITY,
   );
-  const earlyCopies = copies.filter((copy) => journal.sendPosition(copy) < firstReplyPosition);
+  const earlyCopies = copies.filter((copy) => messageIndex.sendPosition(copy) < firstReplyPosition);
   const immediate = listImmediateCopies(earlyCopies);
   const isBurst = immediate.length >= MIN_REPEATS && immediate.length > earlyCopies.length / 2;
   const [firstImmediate] = immediate;
-  if (!journal.isRequest(first) || !isBurst || firstImmediate === undefined) return undefined;
+  if (!messageIndex.isRequest(first) || !isBurst || firstImmediate === undefined) return undefined;
   const index = earlyCopies.indexOf(firstImmediate);
   const fact = phrase("resent-without-pause", { count: earlyCopies.length });
   return { repetition, fact, shown: earlyCopies.slice(index - 1, index + 1) };
@@ -270,18 +270,19 @@ function listImmediateCopies(copies: readonly SendEvent[]): readonly SendEvent[]
  */
 function pickMessagesToShow(run: Run, repetition: Repetition): readonly SendEvent[] {
   const { copies, received, comesBack } = repetition;
-  const journal = Journal.of(run);
-  const lastSent = journal.sendPosition(copies.at(-1) ?? repetition.first);
+  const messageIndex = MessageIndex.of(run);
+  const lastSent = messageIndex.sendPosition(copies.at(-1) ?? repetition.first);
   const isAnsweredInTime = (copy: SendEvent) => {
-    const reply = journal.replyTo(copy);
-    return reply !== undefined && journal.arrivalPosition(reply) < lastSent;
+    const reply = messageIndex.replyTo(copy);
+    return reply !== undefined && messageIndex.arrivalPosition(reply) < lastSent;
   };
   const answered = comesBack ? undefined : copies.find(isAnsweredInTime);
   const first = answered ?? repetition.first;
   const returned = comesBack
     ? received.find(({ id }) => id > first.id)
-    : answered && journal.replyTo(answered);
-  const since = returned === undefined ? journal.sendPosition(first) : journal.arrivalPosition(returned);
-  const again = copies.find((copy) => journal.sendPosition(copy) > since);
+    : answered && messageIndex.replyTo(answered);
+  const since =
+    returned === undefined ? messageIndex.sendPosition(first) : messageIndex.arrivalPosition(returned);
+  const again = copies.find((copy) => messageIndex.sendPosition(copy) > since);
   return [first, returned, again].filter((message) => message !== undefined);
 }

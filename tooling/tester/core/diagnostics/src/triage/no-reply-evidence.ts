@@ -11,7 +11,7 @@
 import {
   type ClientRequest,
   isService,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -25,7 +25,7 @@ import { findLoggedError, type LoggedError } from "../logs/stack-trace.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
-export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "traits"> {
+export interface NoReplyFacts extends Pick<CaseDraft, "lines" | "signature" | "traits"> {
   readonly facts: readonly Phrase[];
   /**
    * A more specific headline. If set, the report mentions the missing reply among the facts instead of in the
@@ -58,7 +58,7 @@ export function findError(
   run: Run,
   request: ClientRequest,
   since: Nanoseconds = request.at,
-): Evidence | null {
+): NoReplyFacts | null {
   const { node } = request;
   const isFromUserCode = ({ exception }: LogEntry) => exception?.isInProject;
   const meanwhile = listEntriesWhileOpen(run, request);
@@ -74,8 +74,10 @@ export function findError(
   const isEarlier = entry.at < request.at;
   // Blame a message only if it arrived at the instant of the error. Otherwise, a timer may have raised the
   // error.
-  const journal = Journal.of(run);
-  const input = journal.deliveriesBetween(node, journal.positionAt(entry.at), entry.position).at(-1);
+  const messageIndex = MessageIndex.of(run);
+  const input = messageIndex
+    .deliveriesBetween(node, messageIndex.positionAt(entry.at), entry.position)
+    .at(-1);
   return {
     ...thrown,
     facts: [phrase(isEarlier ? "logged-before-silence" : "logged-then", { node, text }), ...thrown.facts],
@@ -93,11 +95,11 @@ function readRuntimeError({ exception, line }: LogEntry): LoggedError | null {
  * otherwise idle, and the node kept calling services until the run ended. An example is a poll that fetches
  * each message separately.
  */
-export function findWorkUntilEnd(run: Run, { node, request, at }: ClientRequest): Evidence | null {
+export function findWorkUntilEnd(run: Run, { node, request, at }: ClientRequest): NoReplyFacts | null {
   const finalStart = run.history.find(({ final, seekToBeginning }) => final || seekToBeginning)?.time;
   if (finalStart === undefined || at < finalStart) return null;
   const end = run.events.at(-1)?.at ?? at;
-  const calls = Journal.of(run)
+  const calls = MessageIndex.of(run)
     .sentDuring(node, at, end)
     .filter(({ dest }) => isService(dest));
   if (calls.length === 0) return null;

@@ -17,7 +17,7 @@ import { findMissingReplies, type Silence } from "@gossip-glomers/checkers";
 import {
   type ClientRequest,
   clientRequests,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   typeOf,
@@ -34,7 +34,7 @@ import { explainStop, explainUnanswered } from "../replies/silence.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
-import { type Evidence, findError, findWorkUntilEnd } from "./no-reply-evidence.ts";
+import { findError, findWorkUntilEnd, type NoReplyFacts } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { describeUnansweredType } from "./unanswered-types.ts";
 
@@ -71,16 +71,16 @@ export function explainMissingReplies(
 
 function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
   const { node, lastReply, first, requests } = silence;
-  const lastReplyAt = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
+  const lastReplyAt = lastReply === null ? 0 : MessageIndex.of(run).timeAt(lastReply);
   const typeHeadline = describeUnansweredType(run, first);
   const evidence =
     findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
     findError(run, first, lastReplyAt) ??
     (typeHeadline === null ? findWorkUntilEnd(run, first) : null);
-  const journal = Journal.of(run);
-  const sentCount = journal.sentBetween(
+  const messageIndex = MessageIndex.of(run);
+  const sentCount = messageIndex.sentBetween(
     node,
-    journal.arrivalPosition(first.request),
+    messageIndex.arrivalPosition(first.request),
     run.events.length,
   ).length;
 
@@ -128,7 +128,7 @@ export function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const typeHeadline = describeUnansweredType(run, skipped);
   const cause = explainUnanswered(run, request);
   const isQuiet = cause.cited === undefined && wasQuietWhileOpen(run, skipped);
-  const evidence: Evidence | null =
+  const evidence: NoReplyFacts | null =
     findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
     findError(run, skipped) ??
     (typeHeadline === null ? findWorkUntilEnd(run, skipped) : null) ??
@@ -159,7 +159,7 @@ function describeSkip(run: Run, { node, request, at }: ClientRequest): HeadlineP
 interface MissingReply {
   /** States that the reply is missing. If `evidence` has a headline, this one becomes a fact instead. */
   readonly headline: HeadlinePhrase;
-  readonly evidence: Evidence | null;
+  readonly evidence: NoReplyFacts | null;
   readonly cause: Cause;
   /** The story's last step, in which the client times out or the run ends. */
   readonly lastStep: Pick<Step, "phrase" | "at">;

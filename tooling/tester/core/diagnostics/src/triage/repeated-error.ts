@@ -25,7 +25,7 @@ import type { LoggedError } from "../logs/stack-trace.ts";
 import { readStderr } from "../logs/stderr.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
-import type { Evidence } from "./no-reply-evidence.ts";
+import type { NoReplyFacts } from "./no-reply-evidence.ts";
 
 /** Ignore errors logged fewer times than this, which may be side effects of startup or shutdown. */
 const MIN_OCCURRENCES = 3;
@@ -79,7 +79,7 @@ export function findErrorRepeatedSince(
   node: string,
   from: Nanoseconds,
   to: Nanoseconds,
-): Evidence | null {
+): NoReplyFacts | null {
   const errors = listRepeatedErrorsByNode(run).get(node) ?? [];
   const repeated = errors.find(({ firstAt }) => from <= firstAt && firstAt <= to);
   return repeated === undefined ? null : describeError(node, repeated);
@@ -88,7 +88,7 @@ export function findErrorRepeatedSince(
 function describeError(
   node: string,
   { error, count }: RepeatedError,
-): Required<Pick<Evidence, "headline" | "facts" | "lines" | "quotes" | "signature" | "traits">> {
+): Required<Pick<NoReplyFacts, "headline" | "facts" | "lines" | "quotes" | "signature" | "traits">> {
   const text = firstWords(error.message, MAX_ERROR_WORDS);
   return {
     headline: phrase("logged-error-repeatedly", { node, count, text }),

@@ -13,7 +13,7 @@
  */
 import {
   isFailedAssertion,
-  Journal,
+  MessageIndex,
   type Run,
   readFailedAssertion,
   type SendEvent,
@@ -138,7 +138,7 @@ function explainGroup(run: Run, occurrences: readonly UncaughtError[]): FindingC
 /** Builds the steps and source lines that show where the exception came from. */
 function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException): Partial<CaseDraft> {
   const request = findRequest(run, thrown);
-  const reply = request && Journal.of(run).replyTo(request);
+  const reply = request && MessageIndex.of(run).replyTo(request);
   const { at } = uncaught;
   const step = createThrowStep(uncaught);
   const exchange = [request, reply].filter((message) => message !== undefined);
@@ -153,7 +153,7 @@ function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException
   }
   const call = request === undefined ? findFailedCall(run, uncaught) : undefined;
   if (call === undefined) return { steps: listWitnessSteps(run, markedThrow) };
-  const refusal = Journal.of(run).replyTo(call);
+  const refusal = MessageIndex.of(run).replyTo(call);
   const messages = refusal === undefined || refusal.at > at ? [call] : [call, refusal];
   return {
     facts: [describeFailedCall(call, null)],

@@ -21,6 +21,7 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Json, message, RpcError } from "@gossip-glomers/protocol";
 import {
+  type AssignedQuestion,
   askInTurns,
   type Completion,
   type Connection,
@@ -30,7 +31,6 @@ import {
   type Generator,
   phases,
   RpcTimeout,
-  type Turn,
   type Workload,
 } from "@gossip-glomers/simulator/workloads";
 import {
@@ -153,7 +153,7 @@ function retryUntilServed(
   const acceptable = rule.createAcceptableRequest?.(history);
   if (first === undefined || acceptable === null) return null;
   const firstNewValue = findValueAfterRetries(history);
-  const toTurn = ({ thread, body }: RequestToRetry): Turn => ({
+  const toTurn = ({ thread, body }: RequestToRetry): AssignedQuestion => ({
     thread,
     createOp(attempts) {
       const changes = acceptable ?? rule.changeFields(body, firstNewValue + attempts.length, history);

@@ -16,8 +16,8 @@ import {
   listFinalCalls,
 } from "@gossip-glomers/checkers";
 import {
-  type Attempt,
   askQuestions,
+  type CompletedOperation,
   type FinalStage,
   type OpSpec,
   type Question,
@@ -87,7 +87,7 @@ export function createStage(
 
 interface Review {
   /** Whether an attempt got an acceptable reply, so that the client can stop retrying. */
-  isSettledBy(attempt: Attempt): boolean;
+  isSettledBy(attempt: CompletedOperation): boolean;
   /** Whether a client's last request never got an acceptable answer. */
   hasGivenUp(client: number): boolean;
 }
@@ -101,7 +101,7 @@ export function reviewStages(
   const { concurrency } = options;
   const earlier = listFinalCalls(history);
   const findOmission = rules.inspectAnswers?.(history, toCluster(options));
-  function isSettledBy(attempt: Attempt): boolean {
+  function isSettledBy(attempt: CompletedOperation): boolean {
     if (isAnswered(attempt.completion, rules)) return findOmission?.(attempt) === undefined;
     return isExemptRefusal(attempt, listFinalCalls(history), { ...rules, concurrency });
   }

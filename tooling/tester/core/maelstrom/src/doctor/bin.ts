@@ -7,7 +7,7 @@
  */
 import { basename, isAbsolute, resolve } from "node:path";
 import { shellQuote } from "@gossip-glomers/trace";
-import { type Finding, failed, ok, onAnySystem, warning } from "./finding.ts";
+import { type DoctorResult, failed, ok, onAnySystem, warning } from "./finding.ts";
 import type { Machine } from "./machine.ts";
 
 /**
@@ -21,9 +21,9 @@ const HEAD_BYTES = 512;
 const ZIP_SIGNATURE = "PK\x03\x04";
 
 /** @param bin - the value of `--bin`, absolute or relative to the working directory */
-export async function checkBin(bin: string, machine: Machine): Promise<Finding> {
+export async function checkBin(bin: string, machine: Machine): Promise<DoctorResult> {
   const path = resolve(machine.directory, bin);
-  const fail = (problem: string, consequence: string | null, command?: string): Finding =>
+  const fail = (problem: string, consequence: string | null, command?: string): DoctorResult =>
     failed("bin", {
       what: `${path} ${problem}`,
       consequence,
@@ -33,7 +33,8 @@ export async function checkBin(bin: string, machine: Machine): Promise<Finding> 
   if (kind === "missing") return fail("does not exist", "check the path, or build it first");
   if (kind === "folder") return fail("is a folder", "use the program inside it");
   if (kind === "other") return fail("is a pipe, socket or device, not a file", "name a program");
-  const failAsSource = (): Finding => fail("is a source file", "compile it, and use the resulting program");
+  const failAsSource = (): DoctorResult =>
+    fail("is a source file", "compile it, and use the resulting program");
   if (!(await machine.isExecutable(path)))
     return COMPILED_SOURCE.test(path) ? failAsSource() : fail("is not executable", null, "chmod +x");
 
@@ -91,8 +92,8 @@ function detectBinaryTarget(text: string): readonly [platform: string, arch?: st
 }
 
 /** Checks a script's shebang line, parsing it as the kernel does. */
-async function checkShebang(path: string, text: string, machine: Machine): Promise<Finding> {
-  const fail = (problem: string, consequence: string): Finding =>
+async function checkShebang(path: string, text: string, machine: Machine): Promise<DoctorResult> {
+  const fail = (problem: string, consequence: string): DoctorResult =>
     failed("bin", { what: `the first line of ${path} ${problem}`, consequence });
   // Linux passes everything after the interpreter as a single argument.
   const [, interpreter = "", argument = "", carriageReturn] =

@@ -4,12 +4,12 @@ import { shellQuote } from "@gossip-glomers/trace";
 import { type Installation, installationVariable } from "../install/locate.ts";
 import { defaultRelease, releaseNamed } from "../release.ts";
 import { checkBin } from "./bin.ts";
-import { detectSystem, type Finding, failed, ok, onAnySystem, type Remedy, warning } from "./finding.ts";
+import { type DoctorResult, detectSystem, failed, ok, onAnySystem, type Remedy, warning } from "./finding.ts";
 import type { Machine } from "./machine.ts";
 import { checkTools } from "./tools.ts";
 
 /** Checks the Maelstrom installation and the programs that it needs. */
-export async function examineMaelstrom(machine: Machine): Promise<readonly Finding[]> {
+export async function examineMaelstrom(machine: Machine): Promise<readonly DoctorResult[]> {
   const maelstrom = await checkMaelstrom(machine);
   const location = machine.locateMaelstrom();
   if (location.found && location.installation.launcher.startsWith("/nix/store/")) {
@@ -20,11 +20,11 @@ export async function examineMaelstrom(machine: Machine): Promise<readonly Findi
 }
 
 /** Checks what every run needs: disk space and, if one is given, the node's program. */
-export async function examineRuns(machine: Machine, bin: string | null): Promise<readonly Finding[]> {
+export async function examineRuns(machine: Machine, bin: string | null): Promise<readonly DoctorResult[]> {
   return [...(bin === null ? [] : [await checkBin(bin, machine)]), await checkDisk(machine)];
 }
 
-async function checkMaelstrom(machine: Machine): Promise<Finding> {
+async function checkMaelstrom(machine: Machine): Promise<DoctorResult> {
   const location = machine.locateMaelstrom();
   if (!location.found) {
     const remedies = location.reason === "absent" ? onAnySystem("glomers maelstrom install") : UNSET_VARIABLE;
@@ -56,7 +56,7 @@ async function suggestRepair(
 const BYTES_PER_GB = 1e9;
 
 /** A run stores tens of megabytes, or hundreds if it sends many messages. */
-async function checkDisk(machine: Machine): Promise<Finding> {
+async function checkDisk(machine: Machine): Promise<DoctorResult> {
   const paths = [machine.directory, machine.temporaryDirectory];
   const free = await Promise.all(
     paths.map(async (path) => ({ path, bytes: (await machine.freeDisk(path)) ?? Infinity })),
@@ -75,7 +75,7 @@ async function checkDisk(machine: Machine): Promise<Finding> {
 }
 
 /** Checks the memory for Maelstrom. By default, a JVM limits its heap to a quarter of the memory. */
-export function checkMemory(machine: Machine): Finding {
+export function checkMemory(machine: Machine): DoctorResult {
   const { total, available } = machine.memory();
   const what = `${formatGigabytes(available)} of ${formatGigabytes(total)} available`;
   const consequence =
@@ -94,7 +94,7 @@ function checkCapacity(
   bytes: number,
   { minimum, recommended }: { readonly minimum: number; readonly recommended: number },
   problem: { readonly what: string; readonly consequence: string },
-): Finding {
+): DoctorResult {
   if (bytes >= recommended) return ok(check, problem.what);
   return bytes < minimum ? failed(check, problem) : warning(check, problem);
 }

@@ -1,7 +1,7 @@
 /** The result of one of the doctor's checks, and the commands that fix a problem. */
 import type { Machine } from "./machine.ts";
 
-export interface Finding {
+export interface DoctorResult {
   /** The name of the check, such as "Java" or "disk". */
   readonly check: string;
   /** `failed`: a requirement is missing. `warning`: runs work, but with limitations. */
@@ -20,17 +20,17 @@ export interface Remedy {
   readonly command: string;
 }
 
-export type Problem = Pick<Finding, "what"> & Partial<Pick<Finding, "consequence" | "remedies">>;
+export type Problem = Pick<DoctorResult, "what"> & Partial<Pick<DoctorResult, "consequence" | "remedies">>;
 
-export function ok(check: string, what: string): Finding {
+export function ok(check: string, what: string): DoctorResult {
   return { check, state: "ok", what, consequence: null, remedies: [] };
 }
 
-export function warning(check: string, problem: Problem): Finding {
+export function warning(check: string, problem: Problem): DoctorResult {
   return { ...ok(check, problem.what), ...problem, state: "warning" };
 }
 
-export function failed(check: string, problem: Problem): Finding {
+export function failed(check: string, problem: Problem): DoctorResult {
   return { ...ok(check, problem.what), ...problem, state: "failed" };
 }
 

@@ -1,6 +1,14 @@
 /** Checks the programs that Maelstrom and its launcher depend on. */
 import { join } from "node:path";
-import { type Finding, failed, installCommands, ok, onAnySystem, type System, warning } from "./finding.ts";
+import {
+  type DoctorResult,
+  failed,
+  installCommands,
+  ok,
+  onAnySystem,
+  type System,
+  warning,
+} from "./finding.ts";
 import type { Machine } from "./machine.ts";
 
 interface Tool {
@@ -45,14 +53,17 @@ const TOOLS: readonly Tool[] = [
   },
 ];
 
-export async function checkTools(machine: Machine, userSystem: System | null): Promise<readonly Finding[]> {
+export async function checkTools(
+  machine: Machine,
+  userSystem: System | null,
+): Promise<readonly DoctorResult[]> {
   return Promise.all([
     checkJava(machine, userSystem),
     ...TOOLS.map((tool) => checkTool(tool, machine, userSystem)),
   ]);
 }
 
-async function checkTool(tool: Tool, machine: Machine, userSystem: System | null): Promise<Finding> {
+async function checkTool(tool: Tool, machine: Machine, userSystem: System | null): Promise<DoctorResult> {
   const { check, program, versionFlag, packages, consequence, isRequired = false } = tool;
   const path = await machine.which(program);
   const result = path === null ? null : await machine.run(path, [versionFlag]);
@@ -84,7 +95,7 @@ const JAVA_PACKAGES = {
   Nix: "jdk",
 };
 
-export async function checkJava(machine: Machine, userSystem: System | null): Promise<Finding> {
+export async function checkJava(machine: Machine, userSystem: System | null): Promise<DoctorResult> {
   const path = await machine.which("java");
   const version = path === null ? null : await queryJavaVersion(path, machine);
   if (version !== null && version.major >= MIN_JAVA_VERSION) return ok("Java", `${version.text}, ${path}`);

@@ -2,7 +2,7 @@
 import type { ExecutedLine, Run } from "@gossip-glomers/trace";
 import { NO_DATA } from "./describe-code.ts";
 import { exchangesData, hasFact, isInInterference, skipsCode, writesState } from "./lines.ts";
-import type { Site } from "./links.ts";
+import type { LineInExecution } from "./links.ts";
 
 const ZERO_VALUES = ["0", "None", "null", "nil", "[]", "{}"];
 /** Matches a printed Python object, such as `Counter(node=…)`. */
@@ -11,7 +11,7 @@ const MAX_VALUE_LENGTH = 50;
 /** Shorter waits are ordinary round trips, and are not shown. */
 const MIN_WAIT_NS = 250_000_000;
 
-export function isBoilerplate({ execution, line }: Site, run: Run): boolean {
+export function isBoilerplate({ execution, line }: LineInExecution, run: Run): boolean {
   const { action, isFalse, values, messages } = line;
   if (hasFact(line) || exchangesData(line, run) || line.isWaiting) return false;
   const isStartup = execution.message === null && execution.at === 0;

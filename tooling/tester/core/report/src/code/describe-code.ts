@@ -7,8 +7,8 @@ import {
   type Execution,
   hasPlace,
   isExactRecord,
-  Journal,
   type LineFact,
+  MessageIndex,
   type Nanoseconds,
   printExactJson,
   type Run,
@@ -102,7 +102,7 @@ export function describePassage(
 function describeWork({ message, at, lines }: Execution, start: number, run: Run | null): string {
   if (message === null) return `its work from ${formatStart(at)}`;
   const request = run?.messages.get(message);
-  const reply = run && request && Journal.of(run).replyTo(request);
+  const reply = run && request && MessageIndex.of(run).replyTo(request);
   const hasReplied = lines.some(
     ({ messages, order = 0, resumption }) =>
       messages.includes(reply?.id ?? -1) && (resumption?.order ?? order) < start,

@@ -4,7 +4,7 @@ import type { Execution, Run } from "@gossip-glomers/trace";
 import type { FoldCache } from "./dependences.ts";
 import type { Failure } from "./failure.ts";
 import { exchangesData, writesState } from "./lines.ts";
-import type { Links, Site } from "./links.ts";
+import type { LineInExecution, Links } from "./links.ts";
 
 /** Returns the handler of the failed write, and the execution that sent the error, which may be a timer. */
 export function listFailedWriters({ readsFailedWrite }: Failure, run: Run, links: Links): Execution[] {
@@ -25,7 +25,7 @@ export function listFailedWriters({ readsFailedWrite }: Failure, run: Run, links
  * Returns the lines in which the failed writes stored state or sent data. The read may have run the same
  * statements, and a listing shows each statement once, so these lines must be added explicitly.
  */
-export function listFailedWriteEffects(failure: Failure, folds: FoldCache, links: Links): Site[] {
+export function listFailedWriteEffects(failure: Failure, folds: FoldCache, links: Links): LineInExecution[] {
   const { run } = folds.focus;
   return listFailedWriters(failure, run, links).flatMap((execution) => {
     const effects = folds

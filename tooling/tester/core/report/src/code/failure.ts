@@ -11,7 +11,7 @@ import {
 import {
   type Execution,
   findLastExchange,
-  Journal,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   senderOf,
@@ -81,7 +81,7 @@ export function toFailure(finding: Finding, run: Run): Failure {
 function findCitedTopology({ story }: Finding, run: Run): number | undefined {
   const fact = story.phrases.because.find((each) => each.id === "topology-named-neighbours");
   if (fact === undefined) return undefined;
-  const deliveries = Journal.of(run).deliveriesTo(fact.params.node);
+  const deliveries = MessageIndex.of(run).deliveriesTo(fact.params.node);
   return deliveries.find(({ message }) => typeOf(message) === "topology")?.message.id;
 }
 

@@ -26,7 +26,7 @@ import {
 } from "./lines.ts";
 
 /** The facts about a failure that decide which loop iterations are relevant. */
-export interface Focus {
+export interface LoopRelevance {
   readonly run: Run;
   readonly topic: FailureTopic;
   /** The ids of the story's messages, the most important first. */
@@ -51,7 +51,7 @@ export interface Excerpt {
 export function foldLoops(
   execution: Execution,
   tree: LineTree,
-  focus: Focus,
+  focus: LoopRelevance,
   proposed?: ExecutedLine,
 ): Excerpt {
   const statements = listStatements(execution);
@@ -75,7 +75,7 @@ export function foldLoops(
   return { execution, tree, lines: execution.lines.filter((line) => shown.has(line) && isListable(line)) };
 }
 
-function hasMarkedMessage(line: ExecutedLine, { marked }: Focus): boolean {
+function hasMarkedMessage(line: ExecutedLine, { marked }: LoopRelevance): boolean {
   return line.messages.some((id) => id === marked);
 }
 
@@ -84,7 +84,7 @@ function keepRelevantIterations(
   execution: Execution,
   statements: readonly ExecutedLine[],
   tree: LineTree,
-  focus: Focus,
+  focus: LoopRelevance,
   proposed: ExecutedLine | undefined,
 ): readonly ExecutedLine[] {
   const { run, topic, cited, replier } = focus;
@@ -216,7 +216,7 @@ function findPivot(
 function findAnchor(
   { crashedAt }: Execution,
   lines: readonly ExecutedLine[],
-  { run, cited, marked, replier }: Focus,
+  { run, cited, marked, replier }: LoopRelevance,
 ): ExecutedLine | undefined {
   const proven = lines.findLast(isProven) ?? lines.findLast(isInInterference);
   if (proven !== undefined) return proven;

@@ -10,7 +10,7 @@ import {
   type Execution,
   type InterferencePart,
   isService,
-  Journal,
+  MessageIndex,
   printExactJson,
   type Run,
 } from "@gossip-glomers/trace";
@@ -19,7 +19,7 @@ import { isBoilerplate } from "./boilerplate.ts";
 import type { FoldCache } from "./dependences.ts";
 import { type Failure, findExecutions } from "./failure.ts";
 import { exchangesData, isInInterference, misusesState, writesState } from "./lines.ts";
-import type { Site } from "./links.ts";
+import type { LineInExecution } from "./links.ts";
 
 const PRECONDITION_FAILED = 22;
 
@@ -27,7 +27,7 @@ const PRECONDITION_FAILED = 22;
  * Returns the lines that accessed the state or waited, in both executions. From the same function calls, also
  * returns the inputs of those lines, writes to state, and cited messages.
  */
-export function listInterference(executions: readonly Execution[], folds: FoldCache): Site[] {
+export function listInterference(executions: readonly Execution[], folds: FoldCache): LineInExecution[] {
   const { run, cited } = folds.focus;
   const involved = executions.filter(({ lines }) => lines.some(isInInterference));
   return involved.flatMap((execution) => {
@@ -80,7 +80,7 @@ function endsWithRejectedCas({ lines }: Execution, run: Run): boolean {
   const byKey = Map.groupBy(requests, (request) => printExactJson(bodyField(request, "key") ?? null));
   return [...byKey.values()].some((attempts) => {
     const last = attempts.reduce((a, b) => (a.id > b.id ? a : b));
-    const reply = Journal.of(run).replyTo(last);
+    const reply = MessageIndex.of(run).replyTo(last);
     return reply !== undefined && bodyField(reply, "code") === PRECONDITION_FAILED;
   });
 }

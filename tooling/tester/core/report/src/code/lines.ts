@@ -9,8 +9,8 @@ import {
   involvesClient,
   isExactRecord,
   isSameText,
-  Journal,
   type LineFact,
+  MessageIndex,
   type Run,
   typeOf,
 } from "@gossip-glomers/trace";
@@ -201,7 +201,7 @@ export function skipsCode({ action, isFalse }: ExecutedLine): boolean {
 export function callsServer({ messages }: ExecutedLine, run: Run): boolean {
   return messages.some((id) => {
     const message = run.messages.get(id);
-    return message !== undefined && !involvesClient(message) && !Journal.of(run).isReply(message);
+    return message !== undefined && !involvesClient(message) && !MessageIndex.of(run).isReply(message);
   });
 }
 

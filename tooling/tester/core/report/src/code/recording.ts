@@ -12,8 +12,8 @@ import {
   isIgnored,
   isNode,
   isUnanswered,
-  Journal,
   type LineFact,
+  MessageIndex,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -128,7 +128,7 @@ function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run
 /** Finds the request types that no node ever answered, and returns the first unanswered request of each. */
 function listIgnoredRequests(run: Run): number[] {
   const requests = [...run.messages.values()].filter(
-    (message) => isNode(message.dest) && Journal.of(run).isRequest(message),
+    (message) => isNode(message.dest) && MessageIndex.of(run).isRequest(message),
   );
   return [...Map.groupBy(requests, typeOf).values()]
     .filter((sameType) => sameType.every((request) => findOutcome(run, request).reply === undefined))
@@ -136,7 +136,7 @@ function listIgnoredRequests(run: Run): number[] {
 }
 
 function findReplyProblem(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
-  if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) {
+  if (isUnanswered(run, request) && !MessageIndex.of(run).mayBeAnswered(request)) {
     if (hasEnded) return { kind: "no-reply" };
     // The handler may still be running (in JavaScript we can never tell). Report a missing reply only if the
     // node had time to send it before the node or the run stopped.
@@ -159,7 +159,7 @@ function annotateReplyProblem(execution: Execution, run: Run): Execution {
   const fact = findReplyProblem(run, request, execution.hasEnded);
   if (fact === null) return execution;
   // Prefer the line that sent the reply. The last executed line may belong to a later timer or callback.
-  const replyId = Journal.of(run).replyTo(request)?.id;
+  const replyId = MessageIndex.of(run).replyTo(request)?.id;
   const end = execution.lateReplyOrder ?? Number.POSITIVE_INFINITY;
   const last =
     execution.lines.find(({ messages }) => replyId !== undefined && messages.includes(replyId)) ??

@@ -19,7 +19,7 @@ import { listFailedWriteEffects } from "./failed-write.ts";
 import { type Failure, findWrongStep } from "./failure.ts";
 import { findCulprit, listInterference } from "./interference.ts";
 import { findSettlingFact, listState, removesValue, writesState } from "./lines.ts";
-import { findSites, type Links, type Site } from "./links.ts";
+import { findSites, type LineInExecution, type Links } from "./links.ts";
 import type { Selection } from "./selection.ts";
 import { listSuspects, type Suspects } from "./suspects.ts";
 import { followValue, type ValuePath } from "./value-path.ts";
@@ -81,7 +81,7 @@ function listWrongRepliers({ failure, executions, folds }: Context): Execution[]
 function addReplyLines(selection: Selection, { path, onPath, sources }: TracedValue, context: Context): void {
   const replyId = findWrongStep(context.failure)?.message;
   const replying = onPath.filter(({ execution }) => path.repliers.includes(execution));
-  const writesOrReplies = ({ line }: Site): boolean =>
+  const writesOrReplies = ({ line }: LineInExecution): boolean =>
     writesState(line) || line.messages.some((id) => id === replyId);
   selection.fill(replying, MAX_SOURCE_LINES);
   for (const site of replying.filter(writesOrReplies)) selection.add(site);

@@ -15,13 +15,13 @@ import {
   toOutcomeKey,
   writesState,
 } from "./lines.ts";
-import type { Links, Site } from "./links.ts";
+import type { LineInExecution, Links } from "./links.ts";
 
 export class Selection {
   readonly #folds: FoldCache;
   readonly #executions = new Set<Execution>();
   readonly #lines = new Set<ExecutedLine>();
-  readonly #sites: Site[] = [];
+  readonly #sites: LineInExecution[] = [];
   /** The statements that are already listed, by `toFoldKey` and `toOutcomeKey`. */
   readonly #keys = new Set<string>();
 
@@ -42,7 +42,7 @@ export class Selection {
   }
 
   /** Adds a line with its context, unless the listing would then have more than `maxSize` lines. */
-  add({ execution, line }: Site, maxSize: number = Number.POSITIVE_INFINITY): void {
+  add({ execution, line }: LineInExecution, maxSize: number = Number.POSITIVE_INFINITY): void {
     const context = this.#folds.fold(execution).withContext(line);
     const added = [...context].filter((each) => !this.#lines.has(each));
     if (this.#lines.size + added.length <= maxSize) this.#addLines(execution, added);
@@ -52,7 +52,7 @@ export class Selection {
    * Adds up to `count` lines, preferring lines that compute or decide something. Each statement is listed
    * once, with one exception: a condition is listed again if it now skips a branch that it took before.
    */
-  fill(sites: readonly Site[], count: number): void {
+  fill(sites: readonly LineInExecution[], count: number): void {
     const maxSize = this.#lines.size + count;
     for (const site of [...sites.filter(({ line }) => !onlyMovesData(line)), ...sites]) {
       if (this.#lines.size >= maxSize) return;
@@ -65,7 +65,7 @@ export class Selection {
    * Like `fill`, but chooses the statements from the end of each execution, taking the executions in turn.
    * Otherwise, the helpers that run first would use up `count` before any result is reached.
    */
-  fillFromEnds(sites: readonly Site[], count: number): void {
+  fillFromEnds(sites: readonly LineInExecution[], count: number): void {
     const ranked = [...Map.groupBy(sites, ({ execution }) => execution).values()].flatMap((own) =>
       own.map((site, index) => ({ site, distanceToEnd: own.length - index })),
     );
@@ -118,13 +118,13 @@ export class Selection {
   }
 
   /** Adds this exact visit of a line, even if loop folding chose another iteration. */
-  #addVisit(site: Site): void {
+  #addVisit(site: LineInExecution): void {
     this.#folds.include(site.execution, site.line);
     this.add(site);
   }
 
   /** Whether the line is a listed write of the variable, or a call, condition or loop around one. */
-  #isContextOfWrite({ execution, line }: Site, name: string): boolean {
+  #isContextOfWrite({ execution, line }: LineInExecution, name: string): boolean {
     const folded = this.#folds.fold(execution);
     const writes = folded.lines.filter((each) => this.#lines.has(each) && each.writes?.includes(name));
     return writes.some((write) => folded.withContext(write).has(line));
@@ -153,7 +153,7 @@ export class Selection {
  * Returns the last write that changed the variable, ignoring `writes[0]`. Some writes, such as Go's
  * `count++`, record no replaced value, so we also compare each write with the previous one.
  */
-function findLastChange(writes: readonly Site[], name: string): Site | undefined {
+function findLastChange(writes: readonly LineInExecution[], name: string): LineInExecution | undefined {
   const texts = writes.map(({ line }) => findStored(line, name)?.text);
   return writes.slice(1).findLast(({ line }, previous) => {
     const before = texts[previous];

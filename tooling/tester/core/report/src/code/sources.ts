@@ -6,9 +6,9 @@
 import { type ExecutedLine, isClient } from "@gossip-glomers/trace";
 import type { FoldCache, FoldedExecution } from "./dependences.ts";
 import { mayCarry } from "./extend-path.ts";
-import type { Focus } from "./fold-loops.ts";
+import type { LoopRelevance } from "./fold-loops.ts";
 import { getStart, isSetup, keepsValue, toFoldKey } from "./lines.ts";
-import type { Links, Site } from "./links.ts";
+import type { LineInExecution, Links } from "./links.ts";
 
 /**
  * Returns each write that `readers` depend on, followed by the lines that computed its value. Then follows
@@ -17,17 +17,17 @@ import type { Links, Site } from "./links.ts";
  * @param isExplained - whether a line needs no further explanation
  */
 export function listSources(
-  readers: readonly Site[],
-  isExplained: (store: Site) => boolean,
+  readers: readonly LineInExecution[],
+  isExplained: (store: LineInExecution) => boolean,
   folds: FoldCache,
   links: Links,
-): Site[] {
+): LineInExecution[] {
   const visited = new Set<string>();
-  const sources: Site[] = [];
-  const queue = new Set<Site>();
+  const sources: LineInExecution[] = [];
+  const queue = new Set<LineInExecution>();
   // All readers of a variable in one execution lead to the same statements, so look each variable up once.
   const lookedUp = new Set<string>();
-  function enqueueStores({ execution, line }: Site): void {
+  function enqueueStores({ execution, line }: LineInExecution): void {
     const toKey = (name: string): string => `${getStart(execution)} ${name}`;
     const reads = (line.reads ?? []).filter((name) => !lookedUp.has(toKey(name)));
     for (const name of reads) lookedUp.add(toKey(name));
@@ -54,13 +54,17 @@ export function listSources(
 }
 
 /** Whether a client's request added another value to a collection, and left the missing one in it. */
-function addsAnotherValue({ execution, line }: Site, focus: Focus): boolean {
+function addsAnotherValue({ execution, line }: LineInExecution, focus: LoopRelevance): boolean {
   const request = focus.run.messages.get(execution.message ?? -1);
   return keepsValue(line) && isClient(request?.src ?? "") && !mayCarry(execution, focus);
 }
 
 /** Returns the setup lines that started a timer, if the recording shows that timer running only once. */
-export function listStartOfStoppedTimer(timer: FoldedExecution, folds: FoldCache, links: Links): Site[] {
+export function listStartOfStoppedTimer(
+  timer: FoldedExecution,
+  folds: FoldCache,
+  links: Links,
+): LineInExecution[] {
   const { outline, focus } = folds;
   const [entry] = timer.lines;
   if (entry === undefined || timer.execution.message !== null) return [];

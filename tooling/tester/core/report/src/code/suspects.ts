@@ -5,7 +5,7 @@
 import type { ExecutedLine, Execution } from "@gossip-glomers/trace";
 import { isBoilerplate } from "./boilerplate.ts";
 import type { FoldCache, FoldedExecution } from "./dependences.ts";
-import type { Excerpt, Focus } from "./fold-loops.ts";
+import type { Excerpt, LoopRelevance } from "./fold-loops.ts";
 import {
   callsServer,
   exchangesData,
@@ -19,17 +19,17 @@ import {
   toFoldKey,
   writesState,
 } from "./lines.ts";
-import type { Links, Site } from "./links.ts";
+import type { LineInExecution, Links } from "./links.ts";
 import { listSources, listStartOfStoppedTimer } from "./sources.ts";
 import type { ValuePath } from "./value-path.ts";
 
 export interface Suspects {
   /** Lines blamed by the recording or the diagram. A listing must include them. */
-  readonly pinned: readonly Site[];
+  readonly pinned: readonly LineInExecution[];
   /** The lines of the path's executions, without boilerplate. */
-  readonly onPath: readonly Site[];
+  readonly onPath: readonly LineInExecution[];
   /** Lines in other executions that wrote the state read by `onPath`. */
-  readonly sources: readonly Site[];
+  readonly sources: readonly LineInExecution[];
 }
 
 /** Only the last few conditions are checked for an early exit, because each check computes a slice. */
@@ -63,7 +63,7 @@ export function listSuspects(
   const repliers = wasDroppedOnArrival ? [] : path.repliers.map((replier) => folds.fold(replier));
   const replierSites = repliers.flatMap((replier) => toSites(replier, replier.lines));
   const onPath = [...replierSites, ...carrierSites];
-  const isRelevant = (site: Site): boolean => !isBoilerplate(site, focus.run);
+  const isRelevant = (site: LineInExecution): boolean => !isBoilerplate(site, focus.run);
   const pinned = onPath.filter(
     (site) => isProven(site.line) || isMarked(site.line, focus) || (isSuspect(site.line) && isRelevant(site)),
   );
@@ -84,7 +84,7 @@ export function listSuspects(
 }
 
 /** Whether a line sent the story's highlighted message. Mere acknowledgements do not count. */
-function isMarked(line: ExecutedLine, { run, marked }: Focus): boolean {
+function isMarked(line: ExecutedLine, { run, marked }: LoopRelevance): boolean {
   return line.messages.some((id) => id === marked) && exchangesData(line, run);
 }
 
@@ -94,7 +94,7 @@ function isMarked(line: ExecutedLine, { run, marked }: Focus): boolean {
  * @param state - the variables that should have received the value. Writes through an alias are not recorded,
  * so any use of these variables counts as a write, unless it only computes the condition.
  */
-function hasRejected(receiver: FoldedExecution, state: readonly string[], { run }: Focus): boolean {
+function hasRejected(receiver: FoldedExecution, state: readonly string[], { run }: LoopRelevance): boolean {
   const { lines } = receiver;
   const includesState = (names: readonly string[] = []): boolean =>
     names.some((name) => state.includes(name));
@@ -111,7 +111,7 @@ function hasRejected(receiver: FoldedExecution, state: readonly string[], { run 
 }
 
 /** Returns the given lines and their dependencies within the same executions. */
-function addInputs(sites: readonly Site[], folds: FoldCache): Site[] {
+function addInputs(sites: readonly LineInExecution[], folds: FoldCache): LineInExecution[] {
   return [...Map.groupBy(sites, ({ execution }) => execution)].flatMap(([execution, own]) => {
     const folded = folds.fold(execution);
     const lines = own.map(({ line }) => line);
@@ -125,9 +125,9 @@ function addInputs(sites: readonly Site[], folds: FoldCache): Site[] {
  */
 function createStoreFilter(
   path: ValuePath,
-  onPath: readonly Site[],
+  onPath: readonly LineInExecution[],
   { focus }: FoldCache,
-): (store: Site) => boolean {
+): (store: LineInExecution) => boolean {
   const { run, replier } = focus;
   const lines = onPath.map(({ line }) => line);
   const keys = new Set(lines.map(toFoldKey));
@@ -140,6 +140,6 @@ function createStoreFilter(
     (isRouted && isSetup(execution, run) && iteratedState.some((name) => line.writes?.includes(name)));
 }
 
-function toSites({ execution }: Excerpt, lines: readonly ExecutedLine[]): Site[] {
+function toSites({ execution }: Excerpt, lines: readonly ExecutedLine[]): LineInExecution[] {
   return lines.map((line) => ({ execution, line }));
 }

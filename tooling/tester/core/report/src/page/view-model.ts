@@ -107,8 +107,8 @@ export function deriveView(data: PageData, run: Run | null, analysis: Analysis, 
     shownCase,
     unexplained,
     tracedValue,
-    gridValue: tracedValue ?? selectedCase?.subject ?? null,
-    timelineQuery: tracedValue ?? shownCase?.subject ?? "",
+    gridValue: tracedValue ?? selectedCase?.value ?? null,
+    timelineQuery: tracedValue ?? shownCase?.value ?? "",
   };
 }
 

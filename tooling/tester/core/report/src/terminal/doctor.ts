@@ -1,5 +1,5 @@
 /** Renders the checks of `glomers doctor`, as text and as JSON. */
-import type { Finding as Check } from "@gossip-glomers/maelstrom";
+import type { DoctorResult as Check } from "@gossip-glomers/maelstrom";
 import { pluralize } from "../format.ts";
 import { createStyle, type Palette } from "./style.ts";
 import { hangLines } from "./text.ts";

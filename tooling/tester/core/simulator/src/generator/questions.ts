@@ -11,21 +11,21 @@ import { eachThread } from "./threads.ts";
 
 const RETRY_DELAY_NS: Nanoseconds = milliseconds(200);
 
-export interface Attempt {
+export interface CompletedOperation {
   readonly invocation: Operation;
   readonly completion: Operation;
 }
 
 export interface Question {
   /** @param attempts - the earlier attempts, which did not settle the question */
-  createOp(attempts: readonly Attempt[], random: Random): OpSpec;
-  isSettledBy(attempt: Attempt): boolean;
+  createOp(attempts: readonly CompletedOperation[], random: Random): OpSpec;
+  isSettledBy(attempt: CompletedOperation): boolean;
 }
 
 /** The progress of one thread through its questions. */
 interface Progress {
   readonly position: number;
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly CompletedOperation[];
   /** The thread's most recent invocation. */
   readonly invocation: Operation | null;
 }
@@ -69,21 +69,21 @@ export function askQuestions(
 
 const START: Progress = { position: 0, attempts: [], invocation: null };
 
-function measureDuration(attempts: readonly Attempt[]): Nanoseconds {
+function measureDuration(attempts: readonly CompletedOperation[]): Nanoseconds {
   return (attempts.at(-1)?.completion.time ?? 0) - (attempts[0]?.invocation.time ?? 0);
 }
 
 /** A question, and the thread that asks it. */
-export interface Turn extends Question {
+export interface AssignedQuestion extends Question {
   readonly thread: number;
 }
 
 /** The progress of `askInTurns`. */
 interface Round {
   /** The turns that are left in this round. */
-  readonly waiting: readonly Turn[];
+  readonly waiting: readonly AssignedQuestion[];
   /** The turns that this round has not settled. */
-  readonly unsettled: readonly Turn[];
+  readonly unsettled: readonly AssignedQuestion[];
   readonly startsAt: Nanoseconds;
   /** Null during the first round. */
   readonly deadline: Nanoseconds | null;
@@ -98,8 +98,16 @@ interface Round {
  *
  * @param needed - whether to stop once any question is settled, or only once all are
  */
-export function askInTurns(turns: readonly Turn[], needed: "any" | "all", patience: Nanoseconds): Generator {
-  function continueFrom(round: Round, attempts: readonly Attempt[], invocation: Operation | null): Generator {
+export function askInTurns(
+  turns: readonly AssignedQuestion[],
+  needed: "any" | "all",
+  patience: Nanoseconds,
+): Generator {
+  function continueFrom(
+    round: Round,
+    attempts: readonly CompletedOperation[],
+    invocation: Operation | null,
+  ): Generator {
     const [turn, ...waiting] = round.waiting;
     if (turn === undefined) return startNextRound(round, attempts);
     const self: Generator = {
@@ -122,7 +130,10 @@ export function askInTurns(turns: readonly Turn[], needed: "any" | "all", patien
     };
     return self;
   }
-  function startNextRound({ unsettled, startsAt, deadline }: Round, attempts: readonly Attempt[]): Generator {
+  function startNextRound(
+    { unsettled, startsAt, deadline }: Round,
+    attempts: readonly CompletedOperation[],
+  ): Generator {
     if (unsettled.length === 0 || (deadline !== null && startsAt >= deadline)) return nothing;
     const now = attempts.at(-1)?.completion.time ?? 0;
     const next = { waiting: unsettled, unsettled: [], startsAt: now + RETRY_DELAY_NS };

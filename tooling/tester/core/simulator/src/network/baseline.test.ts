@@ -11,7 +11,7 @@ import type { SimulationConfig } from "../run/config.ts";
 import { runSimulation } from "../run/run-simulation.ts";
 import { afterInit, createEchoWorkload, prepareScenario } from "../run/scenario.fixture.ts";
 import { seconds } from "../vocabulary.ts";
-import { type Baseline, type BaselineSend, listBaselineSends } from "./baseline.ts";
+import { type BaselineSend, listBaselineSends, type NetworkBaseline } from "./baseline.ts";
 import type { Delays, Impairment } from "./message.ts";
 import { SimulatedNetwork } from "./simulated-network.ts";
 
@@ -114,7 +114,7 @@ test("until the first message is lost or duplicated, a repeat without that fault
  * Sends one message per second, so that messages never queue. For each message, returns the delay of every
  * delivered copy.
  */
-async function measureDelays(seed: number, isSent: readonly boolean[], sends?: Baseline["sends"]) {
+async function measureDelays(seed: number, isSent: readonly boolean[], sends?: NetworkBaseline["sends"]) {
   const clock = new VirtualClock();
   const trace: TraceEvent[] = [];
   const network = new SimulatedNetwork({

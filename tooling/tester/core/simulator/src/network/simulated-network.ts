@@ -21,7 +21,7 @@ import type { Clock, Scheduled } from "../clock/clock.ts";
 import type { Jitter } from "../random/jitter.ts";
 import type { Random } from "../random/random.ts";
 import { milliseconds } from "../vocabulary.ts";
-import { type Baseline, replayDraws } from "./baseline.ts";
+import { type NetworkBaseline, replayDraws } from "./baseline.ts";
 import { FifoOrder } from "./fifo-order.ts";
 import { Mailbox, type QueuedMessage } from "./mailbox.ts";
 import {
@@ -92,7 +92,7 @@ export interface SimulatedNetworkOptions {
    * The original run, if this is a modified rerun. A message that occurs in both runs gets the same latency
    * and faults.
    */
-  readonly baseline?: Baseline;
+  readonly baseline?: NetworkBaseline;
   /** Like `baseline`, but tolerates shifts in send times. Used while shrinking a run. */
   readonly pins?: PinMatcher;
 }
@@ -104,7 +104,7 @@ export class SimulatedNetwork {
   readonly #sampleDuplicateLatency: LatencySampler;
   readonly #random: Random;
   readonly #scheduler: MessageScheduler | undefined;
-  readonly #baseline: Baseline | undefined;
+  readonly #baseline: NetworkBaseline | undefined;
   readonly #pins: PinMatcher | undefined;
   readonly #jitter: Jitter | undefined;
   readonly #fifoOrder: FifoOrder | null;

@@ -1,7 +1,7 @@
 /** Lists what a node sent immediately after it received a message. */
 import type { SendEvent } from "../trace/events.ts";
 import { isClient } from "./address.ts";
-import { Journal } from "./journal.ts";
+import { MessageIndex } from "./message-index.ts";
 import type { Run } from "./run.ts";
 
 /**
@@ -13,8 +13,8 @@ export function listReactions(run: Run, request: SendEvent): readonly SendEvent[
 }
 
 export function listSentBeforeNextInput(run: Run, input: SendEvent): readonly SendEvent[] {
-  const journal = Journal.of(run);
-  const arrival = journal.arrivalPosition(input);
-  const next = journal.deliveriesTo(input.dest).find(({ position }) => position > arrival);
-  return journal.sentBetween(input.dest, arrival, next?.position ?? Number.POSITIVE_INFINITY);
+  const messageIndex = MessageIndex.of(run);
+  const arrival = messageIndex.arrivalPosition(input);
+  const next = messageIndex.deliveriesTo(input.dest).find(({ position }) => position > arrival);
+  return messageIndex.sentBetween(input.dest, arrival, next?.position ?? Number.POSITIVE_INFINITY);
 }

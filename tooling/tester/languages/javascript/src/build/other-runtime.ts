@@ -71,11 +71,11 @@ export function identifyOtherRuntime(
   texts: readonly string[],
   folders: readonly string[],
 ): OtherRuntime | null {
-  return chooseOtherRuntime(texts.flatMap(readRuntimeSigns), folders);
+  return chooseOtherRuntime(texts.flatMap(matchRuntimePatterns), folders);
 }
 
 /** Returns the patterns that one file matches, each identified by its `RegExp.source`. */
-export function readRuntimeSigns(text: string): readonly string[] {
+export function matchRuntimePatterns(text: string): readonly string[] {
   const code = stripCommentsAndStrings(text);
   const inCode = RUNTIMES.flatMap(({ api, specifier, featureTest, stdio }) => [
     api,
@@ -93,7 +93,7 @@ export function readRuntimeSigns(text: string): readonly string[] {
 /**
  * Like `identifyOtherRuntime`, but lets the caller cache the matches of files that several programs share.
  *
- * @param found - the results of `readRuntimeSigns` for all of the program's files
+ * @param found - the results of `matchRuntimePatterns` for all of the program's files
  */
 export function chooseOtherRuntime(
   found: readonly string[],

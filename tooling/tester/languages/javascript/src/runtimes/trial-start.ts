@@ -5,14 +5,14 @@ import type { NodeFault, TraceEvent } from "@gossip-glomers/trace";
 
 const ARGUMENTS = "-w echo --module trial --node-count 1 --time-limit 1 --rate 1".split(" ");
 
-export interface Trial {
+export interface TrialStart {
   readonly hasStarted: boolean;
   /** Set if an unsupported feature stopped the node. */
   readonly realTimeNeed: RealTimeNeed | undefined;
   readonly faults: readonly NodeFault[];
 }
 
-export async function startTrial(pool: WorkerPool): Promise<Trial> {
+export async function startTrial(pool: WorkerPool): Promise<TrialStart> {
   const options = parseTestArguments(ARGUMENTS, []);
   const job = { kind: "run", options, seed: 1, omitsSourceLines: true };
   const faults: NodeFault[] = [];

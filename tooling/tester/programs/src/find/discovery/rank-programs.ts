@@ -27,7 +27,7 @@ import {
   readClaim,
 } from "./name-fit.ts";
 
-export type Evidence =
+export type ProgramEvidence =
   | { readonly kind: "command"; readonly command: MaelstromCommand }
   /** `rival` is another program that seems meant for this part, judging by its name or a user's command. */
   | { readonly kind: "template"; readonly rival: string | null }
@@ -51,7 +51,7 @@ export interface RankedProgram {
    * The strongest evidence that this program solves the part. Null if there is none, or if the program's name
    * suggests otherwise.
    */
-  readonly evidence: Evidence | null;
+  readonly evidence: ProgramEvidence | null;
   /**
    * Whether a user's command or the program's name refers to this specific part, not just to the challenge.
    */
@@ -152,7 +152,7 @@ function rankAmongTemplates(
   // tested that program.
   const hidden = contents.candidates.filter((candidate) => candidate.isNode && !visible.includes(candidate));
   const rival = weighEvidence(hidden, contents.targets, goal).find(({ isForThisPart }) => isForThisPart);
-  const evidence: Evidence = { kind: "template", rival: rival?.candidate.entry ?? null };
+  const evidence: ProgramEvidence = { kind: "template", rival: rival?.candidate.entry ?? null };
   if (rootProject !== undefined) return [{ ...best, evidence }];
   return rival === undefined || best.evidence === null ? ranked : [{ ...best, evidence }, ...others];
 }
@@ -425,7 +425,7 @@ function selectEvidence(
   fit: Fit,
   candidate: Candidate,
   { workload }: Goal,
-): Evidence | null {
+): ProgramEvidence | null {
   const handles = candidate.workloads.includes(workload);
   if (partCommand !== undefined) return { kind: "command", command: partCommand };
   if (isNamedForGoal({ fit })) {

@@ -28,13 +28,13 @@ export const SERVER_EXPORT = /^export (function server\b|const server\b.*(=>|Ser
 
 type Launches = Pick<Candidate, "launch" | "fallback" | "challengeLaunch">;
 
-/** @param runtimeSigns - the results of `readRuntimeSigns` for the script and all that it imports */
+/** @param runtimePatterns - the results of `matchRuntimePatterns` for the script and all that it imports */
 export function planScriptLaunch(
   tree: SourceTree,
   script: SourceText,
-  runtimeSigns: readonly string[],
+  runtimePatterns: readonly string[],
 ): Launches {
-  if (JAVASCRIPT.test(script.path)) return planJavaScriptLaunch(tree, script, runtimeSigns);
+  if (JAVASCRIPT.test(script.path)) return planJavaScriptLaunch(tree, script, runtimePatterns);
   const { path } = script;
   if (isPythonProgram(join(tree.root, path))) {
     const launch = createLaunch("bin", formatPythonProcess(path, tree.root));
@@ -48,13 +48,13 @@ export function planScriptLaunch(
 function planJavaScriptLaunch(
   tree: SourceTree,
   script: SourceText,
-  runtimeSigns: readonly string[],
+  runtimePatterns: readonly string[],
 ): Launches {
   const { path, text } = script;
   const inVirtualTime = createLaunch("module", path);
   if (SERVER_EXPORT.test(text)) return { launch: inVirtualTime, fallback: null };
   const runtime = chooseOtherRuntime(
-    runtimeSigns,
+    runtimePatterns,
     listParentFolders(path).map((folder) => join(tree.root, folder)),
   );
   const command = joinWords([...(runtime === null ? ["node"] : COMMANDS[runtime.name]), toOperand(path)]);

@@ -25,7 +25,7 @@ import { type Anomalies, type AnomalyCase, addCases, cycleWitness, type WitnessG
 const CYCLE_SEARCH_BUDGET_EDGES = 20_000_000;
 
 /** The parts of the analysis that differ between lists and registers. */
-export interface Workload {
+export interface DataType {
   readonly write: WriteFunction;
   /**
    * Adds data dependencies to `graph`. Also adds any non-cycle anomalies to `anomalies`.
@@ -42,7 +42,7 @@ export interface Workload {
 
 export interface ElleAnalysis {
   readonly transactions: readonly Transaction[];
-  readonly workload: Workload;
+  readonly workload: DataType;
   /** All anomalies that were found, prohibited or not. */
   readonly anomalies: Anomalies;
   /** Finds two-transaction cycles of the given kinds. */
@@ -55,7 +55,7 @@ export interface ElleAnalysis {
  * @throws {UncheckableHistory} where Elle throws
  */
 export function analyzeLikeElle(
-  workload: Workload,
+  workload: DataType,
   transactions: readonly Transaction[],
   events: readonly number[],
   prohibited: ReadonlySet<string>,
@@ -94,7 +94,7 @@ export function analyzeLikeElle(
 }
 
 /** A placeholder for an analysis that was skipped, or that Elle would not finish. */
-export function emptyAnalysis(workload: Workload, transactions: readonly Transaction[]): ElleAnalysis {
+export function emptyAnalysis(workload: DataType, transactions: readonly Transaction[]): ElleAnalysis {
   const noCycles: WitnessGroup = { names: [], witnesses: [], count: 0 };
   return { transactions, workload, anomalies: new Map(), findTwoCycles: () => noCycles };
 }

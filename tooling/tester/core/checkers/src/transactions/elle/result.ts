@@ -3,7 +3,7 @@ import { type Datum, type DatumRecord, EdnList, keyword } from "@gossip-glomers/
 import type { ElleAnomalyName } from "../../anomaly-names.ts";
 import type { Validity } from "../../verdict.ts";
 import { elementsOf, type Transaction } from "../transaction.ts";
-import type { ElleAnalysis, Workload } from "./analysis.ts";
+import type { DataType, ElleAnalysis } from "./analysis.ts";
 import { boundaryOf, impossibleModels } from "./model/boundary.ts";
 import type { Anomalies, AnomalyCase } from "./witness.ts";
 
@@ -47,7 +47,7 @@ export function judgeLikeMaelstrom(
 }
 
 /** The result for a valid history. For registers it has two empty fields, as in Maelstrom. */
-export function resultWithoutAnomalies({ write }: Workload): DatumRecord {
+export function resultWithoutAnomalies({ write }: DataType): DatumRecord {
   return write === "append" ? {} : { "anomaly-types": new EdnList([]), anomalies: null };
 }
 

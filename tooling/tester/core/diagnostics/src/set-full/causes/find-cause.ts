@@ -56,7 +56,7 @@ function listInputsBetween(
   first: TracedRead,
   second: TracedRead,
 ): readonly SendEvent[] {
-  const inputs = flow.journal
+  const inputs = flow.messageIndex
     .deliveriesBetween(first.request.dest, first.requestPosition, second.replyPosition)
     .map(({ message }) => message)
     .filter((message) => message !== first.request && message !== second.request);
@@ -74,7 +74,7 @@ function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
     loss.fate.kind === "received" ? { loss, ...loss.fate } : [],
   );
   const [first] = receivedLosses.sort(
-    (a, b) => flow.journal.arrivalPosition(a.carrier) - flow.journal.arrivalPosition(b.carrier),
+    (a, b) => flow.messageIndex.arrivalPosition(a.carrier) - flow.messageIndex.arrivalPosition(b.carrier),
   );
   if (first === undefined) return undefined;
   const { loss, carrier } = first;

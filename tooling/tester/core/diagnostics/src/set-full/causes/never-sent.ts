@@ -77,13 +77,13 @@ function mayBeForOtherValue(flow: ValueFlow, message: SendEvent): boolean {
 function findOmission(missing: MissingValue): SendEvent | undefined {
   const { flow, lackingNodes } = missing;
   const later = listHolders(missing).flatMap((node) =>
-    flow.journal
+    flow.messageIndex
       .sentBetween(node, findProcessedPosition(missing, node), Number.POSITIVE_INFINITY)
       .filter(({ dest }) => lackingNodes.includes(dest)),
   );
   // `requestOf` finds nothing if the request had no msg_id, so also recognise replies by their `_ok` suffix.
   const isReply = (message: SendEvent): boolean =>
-    flow.journal.requestOf(message) !== undefined || typeOf(message).endsWith("_ok");
+    flow.messageIndex.requestOf(message) !== undefined || typeOf(message).endsWith("_ok");
   return later.find((message) => flow.hasCarrierType(message)) ?? later.find((message) => !isReply(message));
 }
 
@@ -103,7 +103,9 @@ function explainIsolation(missing: MissingValue): Cause | undefined {
 
 /** Describes the neighbours of `origin`. Returns undefined if `origin` received no topology. */
 function describeNeighbours({ flow, origin }: MissingValue): Phrase | undefined {
-  const delivery = flow.journal.deliveriesTo(origin).find(({ message }) => typeOf(message) === "topology");
+  const delivery = flow.messageIndex
+    .deliveriesTo(origin)
+    .find(({ message }) => typeOf(message) === "topology");
   const topology = delivery && bodyField(delivery.message, "topology");
   const neighbours = isExactRecord(topology) ? topology[origin] : undefined;
   if (!isExactList(neighbours)) return undefined;
@@ -116,10 +118,10 @@ function describeNeighbours({ flow, origin }: MissingValue): Phrase | undefined 
  * silent.
  */
 function addLoggedError({ flow, origin }: MissingValue, cause: Cause): Cause | undefined {
-  const { run, journal } = flow;
-  const lastRequest = journal
+  const { run, messageIndex } = flow;
+  const lastRequest = messageIndex
     .sentBy(origin)
-    .findLast((message) => isBetweenNodes(message) && journal.requestOf(message) === undefined);
+    .findLast((message) => isBetweenNodes(message) && messageIndex.requestOf(message) === undefined);
   const laterLogs = (run.logs.get(origin) ?? []).filter(({ at }) => at >= (lastRequest?.at ?? 0));
   const error = findLoggedError(laterLogs.map(({ line }) => line));
   if (error === null) return undefined;

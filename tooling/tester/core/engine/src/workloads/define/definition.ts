@@ -5,7 +5,7 @@
 import { errorRegistry, workloadContracts } from "@gossip-glomers/protocol/internal";
 import { type Fields, isPlainObject, isSchema, type Schema, t } from "./schema.ts";
 import { quote } from "./user-code.ts";
-import { createWorkloadError, type Locate, type PartPath } from "./workload-error.ts";
+import { createWorkloadError, type DefinitionPath, type Locate } from "./workload-error.ts";
 
 /** A user-supplied function. Callers must validate its result. */
 export type UncheckedFunction = (...args: readonly unknown[]) => unknown;
@@ -44,9 +44,9 @@ export interface Definition {
 
 /** An error in the definition. `parseDefinition` catches it and adds the source line. */
 class MalformedPart extends Error {
-  readonly part: PartPath;
+  readonly part: DefinitionPath;
 
-  constructor(part: PartPath, problem: string) {
+  constructor(part: DefinitionPath, problem: string) {
     super(problem);
     this.part = part;
   }
@@ -132,7 +132,7 @@ function parseMessage(type: string, input: unknown): Message {
 
 export const ENVELOPE_FIELDS: readonly string[] = ["type", "msg_id", "in_reply_to"];
 
-function parseFields(input: unknown, part: PartPath): Fields {
+function parseFields(input: unknown, part: DefinitionPath): Fields {
   if (isSchema(input)) throw new MalformedPart(part, "must name its fields, as in { value: t.integer }");
   const fields: { [name: string]: Schema } = {};
   for (const [name, schema] of Object.entries(parseObject(input, part))) {
@@ -147,7 +147,7 @@ function parseFields(input: unknown, part: PartPath): Fields {
   return fields;
 }
 
-function parseErrors(input: unknown, part: PartPath): Message["errors"] {
+function parseErrors(input: unknown, part: DefinitionPath): Message["errors"] {
   const errors = new Map<string, number>();
   for (const [name, code] of Object.entries(parseObject(input, part))) {
     const error = [...part, name];
@@ -204,7 +204,7 @@ function parseModel(input: unknown, messages: Messages): ModelDefinition {
 /** @param keys - the allowed keys. If omitted, any key is allowed. */
 function parseObject(
   input: unknown,
-  part: PartPath,
+  part: DefinitionPath,
   keys?: readonly string[],
 ): { readonly [key: string]: unknown } {
   if (!isPlainObject(input)) throw unexpected(part, "an object", input);
@@ -213,7 +213,7 @@ function parseObject(
   throw new MalformedPart([...part, unknownKey], `is unknown; expected one of ${keys?.join(", ")}`);
 }
 
-function parseFunction(input: unknown, part: PartPath): UncheckedFunction {
+function parseFunction(input: unknown, part: DefinitionPath): UncheckedFunction {
   if (!isFunction(input)) throw unexpected(part, "a function", input);
   // Reject async functions now, rather than after the run, when its history is checked.
   if (input.constructor.name.startsWith("Async")) {
@@ -222,7 +222,7 @@ function parseFunction(input: unknown, part: PartPath): UncheckedFunction {
   return input;
 }
 
-function parseOptionalFunction(input: unknown, part: PartPath): UncheckedFunction | null {
+function parseOptionalFunction(input: unknown, part: DefinitionPath): UncheckedFunction | null {
   return input === undefined ? null : parseFunction(input, part);
 }
 
@@ -231,12 +231,12 @@ function isFunction(value: unknown): value is UncheckedFunction {
 }
 
 /** A name must be a single word, because it appears in scripts and as a keyword in history.edn. */
-function assertIsWord(name: string, part: PartPath): void {
+function assertIsWord(name: string, part: DefinitionPath): void {
   if (!/^[a-z][\w-]*$/i.test(name))
     throw new MalformedPart(part, "must be a word of letters, digits, - and _");
 }
 
-function unexpected(part: PartPath, expected: string, found: unknown): MalformedPart {
+function unexpected(part: DefinitionPath, expected: string, found: unknown): MalformedPart {
   const actual = found === undefined ? "missing" : quote(found);
   return new MalformedPart(part, `must be ${expected}, but is ${actual}`);
 }

@@ -11,9 +11,9 @@ import type { Workload } from "../workload.ts";
 import type { Call } from "./calls.ts";
 import { createClients } from "./clients.ts";
 import { createFinalPhase } from "./final-phase.ts";
-import type { CallList, ClientDefinition, Turn, ValidRequest } from "./requests.ts";
+import type { CallList, ClientDefinition, RequestContext, ValidRequest } from "./requests.ts";
 
-interface RemoteTurn extends Pick<Turn, "client" | "index"> {
+interface RemoteTurn extends Pick<RequestContext, "client" | "index"> {
   readonly randomKey: Random["key"];
   /**
    * The id of the longest prefix of the client's calls that was sent earlier, or null. Sending all calls each
@@ -78,7 +78,7 @@ export function connectWorkload(call: CallService): Workload {
   };
 }
 
-function createTurnEncoder(): (turn: Turn) => RemoteTurn {
+function createTurnEncoder(): (turn: RequestContext) => RemoteTurn {
   const prefixIds = new Map<CallList | null, number>();
   return ({ random, client, index, calls }) => {
     const unsent: CallList[] = [];

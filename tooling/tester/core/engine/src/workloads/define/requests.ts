@@ -16,7 +16,7 @@ export interface CallList {
   readonly earlier: CallList | null;
 }
 
-export interface Turn {
+export interface RequestContext {
   readonly random: Random;
   readonly client: number;
   readonly index: number;
@@ -37,7 +37,7 @@ type ListFinalRequests = (
 
 /** The part of a definition that clients need during a run. */
 export interface ClientDefinition extends Pick<Definition, "name" | "messages" | "timeoutMs"> {
-  readonly generate: (turn: Turn) => ValidRequest;
+  readonly generate: (turn: RequestContext) => ValidRequest;
   readonly final: ListFinalRequests | null;
 }
 
@@ -52,7 +52,7 @@ export function toClientDefinition(definition: Definition): ClientDefinition {
   };
 }
 
-export function generateOperation({ generate, messages }: ClientDefinition, turn: Turn): OpSpec {
+export function generateOperation({ generate, messages }: ClientDefinition, turn: RequestContext): OpSpec {
   return toOperation(generate(turn), messages);
 }
 
@@ -74,7 +74,7 @@ function toOperation({ type, payload }: ValidRequest, messages: Messages): OpSpe
 }
 
 /** @throws {WorkloadError} if `generate` fails, is not deterministic, or returns an invalid request */
-function callGenerate({ generate, messages, locate }: Definition, turn: Turn): ValidRequest {
+function callGenerate({ generate, messages, locate }: Definition, turn: RequestContext): ValidRequest {
   const { random, client, index, calls } = turn;
   const caller = new UserFunction(locate, ["generate"]);
   const request = caller.callPure(

@@ -7,8 +7,8 @@ import { ForbiddenCall, runDeterministically } from "./determinism.ts";
 import {
   type CodeRole,
   createWorkloadError,
+  type DefinitionPath,
   type Locate,
-  type PartPath,
   WorkloadError,
 } from "./workload-error.ts";
 
@@ -41,10 +41,10 @@ export function explainStuckWorkload(limitSeconds: number): WorkloadError | null
 /** Wraps one function of the user's definition. An empty `part` path stands for a file's top-level code. */
 export class UserFunction {
   readonly #locate: Locate;
-  readonly #part: PartPath;
+  readonly #part: DefinitionPath;
   readonly #role: CodeRole;
 
-  constructor(locate: Locate, part: PartPath, role: CodeRole = "workload") {
+  constructor(locate: Locate, part: DefinitionPath, role: CodeRole = "workload") {
     this.#role = role;
     this.#locate = locate;
     this.#part = part;
@@ -147,7 +147,7 @@ const SEEDED_ALTERNATIVES = "generate gets `random` for random numbers, and `ind
 /** Explains an error that the workload's code threw. */
 export function explainThrown(
   locate: Locate,
-  part: PartPath,
+  part: DefinitionPath,
   cause: unknown,
   notes: readonly string[] = [],
   role: CodeRole = "workload",

@@ -8,7 +8,7 @@ export class WorkloadError extends OptionError {
 }
 
 /** The keys that lead to a part of a definition, such as `["model", "step", "acquire"]`. */
-export type PartPath = readonly string[];
+export type DefinitionPath = readonly string[];
 
 export interface SourceLocation {
   readonly file: string;
@@ -23,7 +23,7 @@ export interface SourceLocation {
  *
  * @param stack - the stack of the error that the workload's code threw, or "" if it threw none
  */
-export type Locate = (part: PartPath, stack: string) => SourceLocation | null;
+export type Locate = (part: DefinitionPath, stack: string) => SourceLocation | null;
 
 /** The kind of user code that has the mistake, as named in error messages. */
 export type CodeRole = "workload" | "invariants file";
@@ -31,7 +31,7 @@ export type CodeRole = "workload" | "invariants file";
 export interface Mistake {
   /** Default: "workload". */
   readonly role?: CodeRole;
-  readonly part: PartPath;
+  readonly part: DefinitionPath;
   /** What is wrong. The error message starts with the name of `part`, and continues with this text. */
   readonly problem: string;
   /** Further sentences: the arguments of the call, or what to do. */
@@ -50,7 +50,7 @@ export function createWorkloadError(locate: Locate, mistake: Mistake): WorkloadE
   return new WorkloadError(lines.join("\n"), { cause });
 }
 
-function nameSubject(role: CodeRole, part: PartPath): string {
+function nameSubject(role: CodeRole, part: DefinitionPath): string {
   if (part.length === 0) return `the ${role}`;
   const name = part.join(".");
   return role === "workload" ? name : `the invariant ${JSON.stringify(name)}`;

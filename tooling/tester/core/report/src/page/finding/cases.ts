@@ -19,7 +19,7 @@ export interface Case {
   /** The value of a broadcast or set whose absence the case explains. */
   readonly missingValue: string | null;
   /** The value that the case is about, as a query to follow: `12` or `key:value`. */
-  readonly subject: string | null;
+  readonly value: string | null;
 }
 
 /** Until the trace is loaded, each finding has only its first case. */
@@ -35,7 +35,7 @@ export function listCases(data: PageData, trace: LoadedTrace | null): readonly C
       because,
       steps: steps.map((step) => nameAllKilledNodes(withSource(step, correctSource), steps, data)),
       missingValue: findMissingValue(phrases.headline),
-      subject: findMissingValue(phrases.headline) ?? (trace && findSubject(trace.run, steps)),
+      value: findMissingValue(phrases.headline) ?? (trace && findCaseValue(trace.run, steps)),
     }));
   });
 }
@@ -85,7 +85,7 @@ function findMissingValue(headline: StoryCase["phrases"]["headline"]): string | 
 }
 
 /** Returns a query for the first written value in `steps` that the page can follow. */
-function findSubject(run: Run, steps: readonly StoryStep[]): string | null {
+function findCaseValue(run: Run, steps: readonly StoryStep[]): string | null {
   for (const { role, operation } of steps) {
     const op = operation === undefined ? undefined : run.operationEvents.get(operation)?.op;
     if (role !== "request" || op === undefined || op.f === "read") continue;
@@ -107,13 +107,13 @@ function toQuery(value: Datum): string | null {
 export function describeOmissions(
   routes: ValueRoutes,
   nodes: readonly string[],
-  { steps, subject }: Case,
+  { steps, value }: Case,
 ): string | null {
-  if (subject === null) return null;
+  if (value === null) return null;
   const shownNodes = new Set(steps.flatMap(({ node, to }) => [node, to]));
   const shownMessages = new Set(steps.map(({ message }) => message));
   const nodeCount = nodes.filter((node) => !shownNodes.has(node)).length;
-  const messageCount = routes.carriersOf(Number(subject)).filter(({ id }) => !shownMessages.has(id)).length;
+  const messageCount = routes.carriersOf(Number(value)).filter(({ id }) => !shownMessages.has(id)).length;
   const parts: string[] = [];
   if (nodeCount > 0) parts.push(pluralize(nodeCount, "node"));
   if (messageCount > 0) parts.push(pluralize(messageCount, "message"));

@@ -3,7 +3,7 @@
  */
 import { identityOf } from "../../../datum/identity.ts";
 import { isWrite } from "../../transaction.ts";
-import type { Workload } from "../analysis.ts";
+import type { DataType } from "../analysis.ts";
 import { PROCESS, REALTIME, RW, WR, WW } from "../graph/relation.ts";
 import { addDataEdges, createExplainer } from "../key-versions.ts";
 import { findLostUpdates } from "../lost-update.ts";
@@ -12,7 +12,7 @@ import { addInternalAnomalies } from "./internal.ts";
 import { groupByKey, lastElement } from "./key-history.ts";
 import { addReadAnomalies, findDirtyUpdates } from "./reads.ts";
 
-export const listAppend: Workload = {
+export const listAppend: DataType = {
   write: "append",
   precedence: [WW, WR, RW, PROCESS, REALTIME],
   inferDependencies(transactions, graph, anomalies) {

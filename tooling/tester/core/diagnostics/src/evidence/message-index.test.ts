@@ -1,5 +1,5 @@
 import { Script } from "@gossip-glomers/checkers/testing";
-import { Journal, runOfEvents } from "@gossip-glomers/trace";
+import { MessageIndex, runOfEvents } from "@gossip-glomers/trace";
 import { expect, test } from "vitest";
 
 test("matches a reply to its request by a repeated id, whatever the field is called", () => {
@@ -9,12 +9,12 @@ test("matches a reply to its request by a repeated id, whatever the field is cal
     script.message(10 * x + 2, "n1", "n0", { type: "got", x }),
   ]);
   const run = runOfEvents(script.events);
-  const journal = Journal.of(run);
+  const messageIndex = MessageIndex.of(run);
   for (const [requestId = -1, replyId = -1] of pairs) {
     const request = run.messages.get(requestId);
     const reply = run.messages.get(replyId);
-    expect(reply && journal.requestOf(reply)).toBe(request);
-    expect(request && journal.replyTo(request)).toBe(reply);
+    expect(reply && messageIndex.requestOf(reply)).toBe(request);
+    expect(request && messageIndex.replyTo(request)).toBe(reply);
   }
 });
 
@@ -25,7 +25,7 @@ test("does not take a field that matches only sometimes for a correlation id", (
   const run = runOfEvents(script.events);
   for (const id of ids) {
     const message = run.messages.get(id);
-    expect(message && Journal.of(run).requestOf(message)).toBeUndefined();
+    expect(message && MessageIndex.of(run).requestOf(message)).toBeUndefined();
   }
 });
 
@@ -42,7 +42,7 @@ test("does not take a request for a reply because it repeats a field of another 
   const run = runOfEvents(script.events);
   for (const id of ids) {
     const message = run.messages.get(id);
-    expect(message && Journal.of(run).requestOf(message)).toBeUndefined();
+    expect(message && MessageIndex.of(run).requestOf(message)).toBeUndefined();
   }
 });
 
@@ -52,7 +52,7 @@ test("a node's reply to itself answers the request, even if it keeps that reques
   script.message(3, "n0", "n0", { type: "note_ok", msg_id: 1, in_reply_to: 1 });
   const run = runOfEvents(script.events);
   const [request, reply] = run.messages.values();
-  expect(reply && Journal.of(run).requestOf(reply)).toBe(request);
+  expect(reply && MessageIndex.of(run).requestOf(reply)).toBe(request);
 });
 
 test("replies that copy a msg_id answer their requests, also if two requests with that id cross", () => {
@@ -63,6 +63,6 @@ test("replies that copy a msg_id answer their requests, also if two requests wit
   script.message(7, "n1", "n0", { type: "gossip_ok", msg_id: 10, in_reply_to: 10 });
   const run = runOfEvents(script.events);
   const [first, second, replyToSecond, replyToFirst] = run.messages.values();
-  expect(first && Journal.of(run).replyTo(first)).toBe(replyToFirst);
-  expect(second && Journal.of(run).replyTo(second)).toBe(replyToSecond);
+  expect(first && MessageIndex.of(run).replyTo(first)).toBe(replyToFirst);
+  expect(second && MessageIndex.of(run).replyTo(second)).toBe(replyToSecond);
 });

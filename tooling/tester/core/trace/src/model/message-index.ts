@@ -41,8 +41,8 @@ type Stack<Item> = { readonly top: Item; readonly rest: Stack<Item> } | null;
 /** Indexed by `src`, then by `dest`, and then by msg_id. */
 type GroupsByLink = Map<string, Map<string, Map<number, IdGroup>>>;
 
-export class Journal {
-  static readonly of: (run: Run) => Journal = perRun((run) => new Journal(run));
+export class MessageIndex {
+  static readonly of: (run: Run) => MessageIndex = perRun((run) => new MessageIndex(run));
 
   readonly #run: Run;
   // Message ids count from 0, so these five are arrays indexed by id.
