@@ -2,9 +2,10 @@ import { plainFinding, type StoryStep } from "@gossip-glomers/diagnostics";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ANY_PHRASE } from "../phrase.fixture.ts";
+import { renderCrash } from "./crash-report.ts";
 import { escapeControls, escapeControlsExceptColours } from "./escape.ts";
 import { renderEvidence, renderVerdict } from "./findings.ts";
-import { renderCrash, renderRunLocation } from "./run-report.ts";
+import { renderRunLocation } from "./run-fields.ts";
 import { createStyle } from "./style.ts";
 
 /** Sets a colour and the window title, clears the screen, returns the cursor, and reverses the text. */

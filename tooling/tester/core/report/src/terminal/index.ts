@@ -18,6 +18,7 @@ export type {
   TestResult,
 } from "../result/result.ts";
 export { describeShrunkRun } from "../summary/describe-run.ts";
+export { renderBriefReport } from "./brief-report.ts";
 export {
   type PartStatus,
   renderParts,
@@ -37,6 +38,7 @@ export { renderCheck } from "./check-report.ts";
 export { buildCheckRow, type CheckRow, renderCheckTable } from "./check-table.ts";
 export { renderCode, renderSetupCode } from "./code.ts";
 export { describeMixedRow } from "./conversation.ts";
+export { renderCrash } from "./crash-report.ts";
 export { describeMeasures } from "./describe-measures.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";
 export { escapeControls, escapeControlsExceptColours, escapeWorkflowCommands, quoteLine } from "./escape.ts";
@@ -55,17 +57,9 @@ export {
   renderOverviewLine,
 } from "./overview-table.ts";
 export { type PartSummary, renderScreenSummary } from "./part-summary.ts";
-export {
-  describeDate,
-  hasBriefReport,
-  renderBriefReport,
-  renderCrash,
-  renderDate,
-  renderRunDetails,
-  renderRunLocation,
-  renderRunReport,
-  renderRunVerdict,
-} from "./run-report.ts";
+export { describeDate, renderDate, renderRunLocation } from "./run-fields.ts";
+export { renderRunDetails, renderRunReport } from "./run-report.ts";
+export { hasBriefReport, renderRunVerdict } from "./run-verdict.ts";
 export { renderScreen, renderScreenReminder, type ShrunkRun } from "./screen.ts";
 export { renderStderr } from "./stderr.ts";
 export { createStyle, DEFAULT_COLUMNS } from "./style.ts";

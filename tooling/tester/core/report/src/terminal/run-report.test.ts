@@ -4,7 +4,8 @@ import { TraceBuilder } from "@gossip-glomers/engine/testing";
 import { Float, type TraceHeader } from "@gossip-glomers/trace";
 import { describe, expect, it } from "vitest";
 import { ANY_PHRASE as phrase } from "../phrase.fixture.ts";
-import { renderBriefReport, renderRunDetails, renderRunReport } from "./run-report.ts";
+import { renderBriefReport } from "./brief-report.ts";
+import { renderRunDetails, renderRunReport } from "./run-report.ts";
 
 function createHeader(options: string): TraceHeader {
   return buildTraceHeader(parseTestArguments(["--bin", "any", ...options.split(" ")]), 7);
