@@ -24,7 +24,7 @@ export const debug = defineCommand({
     "Replays the messages from a stored run to a single node. Stops before the message that led to the " +
     "wrong reply, so that you can debug it.",
   operands: [
-    ["[run]", "a run folder from glomers or Maelstrom, or a store (uses its latest run)", "store"],
+    ["[run]", "a run folder from glomers or Maelstrom, or a folder of runs (uses the latest)", "store"],
     ["[node]", "node to debug; by default the one that the report blames"],
   ],
   options: {

@@ -20,7 +20,7 @@ export const open = defineCommand({
   description:
     "Opens the HTML report for a glomers or Maelstrom run: what went wrong, step by step, and every message. The report is " +
     "a single file, page.html in the run's folder, and works offline.",
-  operands: [["[dir]", "a run folder, or a store (opens its latest run)", "store"]],
+  operands: [["[dir]", "a run folder, or a folder of runs (opens the latest)", "store"]],
   options: { workload: storedRunWorkloadOption },
   read: ({ operands: [path = ""], values }) => ({ path, ...values }),
   async run({ path, workload }, { output, directory }) {

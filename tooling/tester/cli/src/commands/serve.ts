@@ -17,7 +17,7 @@ export interface ServeOptions {
 }
 
 export const serve = defineCommand({
-  description: "Lists the runs of a store, including those in progress, with links to their reports.",
+  description: "Lists the stored runs, including those in progress, with links to their reports.",
   operands: [["[store]", "folder that contains the runs", "store"]],
   options: {
     host: textOption(

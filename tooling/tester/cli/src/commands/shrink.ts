@@ -23,7 +23,7 @@ export const shrink = defineCommand({
   description:
     "Repeats a failing run with fewer nodes, operations and faults, as long as it fails for the same cause. Stores the smallest " +
     "run, and a test that reproduces the failure.",
-  operands: [["[run]", "folder of a run, or the seed of a run in the store; by default the latest run"]],
+  operands: [["[run]", "folder of a run, or the seed of a stored run; by default the latest run"]],
   options: {
     workload: storedRunWorkloadOption,
     invariantsFile: option({

@@ -7,7 +7,7 @@ test("a search is silent at first, and then reports every few seconds", () => {
   const { onProgress } = createSearchMonitor({ printError: (line) => lines.push(line) }, () => nowMs);
   for (; nowMs <= 6_000; nowMs += 1_000) onProgress?.({ steps: nowMs, maxSteps: 10_000 });
   expect(lines).toEqual([
-    "Checking for 2 s: this search has used 20 % of its budget. Ctrl-C stops it.",
-    "Checking for 5 s: this search has used 50 % of its budget. Ctrl-C stops it.",
+    "Checking for 2 s: this search has used 20 % of its step limit. Ctrl-C stops it.",
+    "Checking for 5 s: this search has used 50 % of its step limit. Ctrl-C stops it.",
   ]);
 });

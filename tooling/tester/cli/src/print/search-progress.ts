@@ -22,7 +22,7 @@ export function createSearchMonitor(
       const seconds = Math.round(elapsedMs / 1000);
       const percent = Math.floor((100 * steps) / maxSteps);
       output.printError(
-        `Checking for ${seconds} s: this search has used ${percent} % of its budget. Ctrl-C stops it.`,
+        `Checking for ${seconds} s: this search has used ${percent} % of its step limit. Ctrl-C stops it.`,
       );
     },
   };

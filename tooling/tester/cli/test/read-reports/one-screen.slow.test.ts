@@ -29,7 +29,7 @@ it("a failed challenge has one verdict, and a command that prints the rest", asy
   expect(out.replace(verdict, "")).not.toMatch(/invalid|\bfail(ed)?\b/i);
   const [lead = ""] = /^✗ 3c .*/m.exec(out) ?? [];
   expectShown(lead, await readFindings(folder), "value-missing", { absence: "never-received" });
-  expect(rows.slice(-3).map((row) => row.split(" ")[0])).toEqual(["Page", "More", "Again"]);
+  expect(rows.slice(-3).map((row) => row.split(" ")[0])).toEqual(["HTML", "More", "Again"]);
 
   const [, command = ""] = /^More +glomers (.*)$/m.exec(out) ?? [];
   const checked = await glomers(folder, ...splitShellWords(command));
@@ -66,8 +66,8 @@ it.each(["challenges 3c", "test -w broadcast --time-limit 10 --nemesis partition
 it("of several parts that fail, only the first is explained", async () => {
   const { out } = await run("challenges 3b 3c", "configurable-broadcast.mjs", "--mode", "silent");
   expect(out.match(/^✗ 3. +\d+\.\d s /gm)).toHaveLength(2);
-  expect(out.match(/^Page/gm)).toHaveLength(1);
-  expect(out).toMatch(toPattern(stateVerdict("3b", "smoke"), "Page"));
+  expect(out.match(/^HTML/gm)).toHaveLength(1);
+  expect(out).toMatch(toPattern(stateVerdict("3b", "smoke"), "HTML"));
   expect(out).not.toMatch(toPattern(stateVerdict("3c", "smoke")));
 });
 

@@ -117,7 +117,7 @@ const PROGRAMS = {
 const MAX_LISTING_ROWS = 30;
 
 /** These rows stay whole, so that the user can copy them. */
-const LINK_OR_COMMAND = /^(Page|Logs|More|Again) /;
+const LINK_OR_COMMAND = /^(HTML|Logs|More|Again) /;
 
 const WIDE_COLUMNS = 100;
 

@@ -10,7 +10,7 @@ const TEST = "test -w echo --node-count 1 --seed 1";
 const ONE_REQUEST = scriptOperations('n0 echo "hello"');
 
 describe.each([...PROGRAMS, RUBY_NODE])("$name", (node) => {
-  // A wrong node keeps the official test short. It moves to real time if virtual time refused a call.
+  // A wrong node keeps the official test short. It is rerun in real time if virtual time refused a call.
   test.runIf(node.isTestable)("leaves the project unchanged under challenges", async () => {
     const project = createUserProject(node);
     const { code, out, err } = await project.run("challenges 1 --seed 1 --env WRONG=1");

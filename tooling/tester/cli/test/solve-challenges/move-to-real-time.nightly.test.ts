@@ -30,7 +30,7 @@ describe("a program that uses what virtual time lacks", () => {
       outcome: "passed",
       moves: ["smoke: lack", "official: lack"],
       notices: [
-        "This part moves to real time. n0 uses navigator at node.mjs:5, which cannot work in virtual time.",
+        "This part is rerun in real time. n0 uses navigator at node.mjs:5, which cannot work in virtual time.",
       ],
     });
   });
@@ -41,7 +41,7 @@ describe("a program that uses what virtual time lacks", () => {
       outcome: "passed",
       moves: ["official: lack"],
       notices: [
-        expect.stringMatching(/^The official test moves to real time\. n0 uses process\.resourceUsage/),
+        expect.stringMatching(/^The official test is rerun in real time\. n0 uses process\.resourceUsage/),
       ],
     });
   });
@@ -108,7 +108,7 @@ describe("a node that crashes in virtual time", () => {
     ).toMatchObject({
       outcome: "passed",
       moves: ["official: crash"],
-      notices: [expect.stringMatching(/^This part moves to real time\. Only in virtual time: n0 /)],
+      notices: [expect.stringMatching(/^This part is rerun in real time\. Only in virtual time: n0 /)],
     });
   });
 

@@ -8,7 +8,7 @@ import { createRepository, env } from "../utils/glomers-json.ts";
 import { BUILD_FLAGS, LIBRARY_THAT_LOGS, TELLTALE } from "../utils/guessed-or-named-program.ts";
 import { writeEcho } from "../utils/move-to-real-time.ts";
 
-it("a part that moves to real time still fails for a wrong reply, and --json names the move", async () => {
+it("a part that is rerun in real time still fails for a wrong reply, and --json names the move", async () => {
   const folder = createProject({
     "node.mjs": writeEcho('try { new Headers([]); echo = "wrong"; } catch { return; }'),
   });

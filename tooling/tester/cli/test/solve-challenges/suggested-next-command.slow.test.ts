@@ -54,7 +54,7 @@ it("leads from an empty node through a failure and a pass to the next challenge"
   copyFileSync(join(await create("solved"), "node.mjs"), join(cwd, "node.mjs"));
   const passed = await follow(failed.next);
   expect(passed.next).toBe("glomers new ../unique-ids --lang js -w unique-ids --empty");
-  expect(passed.out).toMatch(/^ {2}Page {2}file:.*page\.html$/m);
+  expect(passed.out).toMatch(/^ {2}HTML {2}file:.*page\.html$/m);
   // `open` shows the latest run, which must be the pass and not the failure before it.
   expect(readFileSync(join(cwd, "store/latest/results.edn"), "utf8")).not.toContain(":valid? false");
   expect(existsSync(join(cwd, "store/latest/page.html"))).toBe(true);

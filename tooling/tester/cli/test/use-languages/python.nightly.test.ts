@@ -54,7 +54,7 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
     expect(out + err).toContain("more than 200 MB of memory");
   });
 
-  it("moves to real time if its interpreter is unknown", async () => {
+  it("is rerun in real time if its interpreter is unknown", async () => {
     const folder = createProject({ "echo.py": `#!/usr/bin/env -S python3 -I\n${WRONG_ECHO}` });
     expect(await challenge(folder)).toMatchObject({
       code: exitCode.invalid,
@@ -63,11 +63,11 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
     });
   });
 
-  it("moves to real time if the runner fails its self-test, which doctor tells too", async () => {
+  it("is rerun in real time if the runner fails its self-test, which doctor tells too", async () => {
     const folder = createProject({ "echo.py": WRONG_ECHO, "broken/queue.py": "raise OSError" });
     const env = { PYTHONPATH: join(folder, "broken"), XDG_CACHE_HOME: join(folder, ".cache") };
     const { code, out } = await glomersInChild(env, folder, "challenges", "1");
-    expect(out).toContain("This part moves to real time. Virtual time has failed its self-test");
+    expect(out).toContain("This part is rerun in real time. Virtual time has failed its self-test");
     expect(code).toBe(exitCode.invalid);
     expect((await glomersInChild(env, folder, "doctor")).out).toContain("has failed its self-test");
     expect((await glomersInChild({}, folder, "doctor")).out).toContain("has passed the self-test");

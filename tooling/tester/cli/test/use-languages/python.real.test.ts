@@ -9,10 +9,10 @@ import { canTest } from "../utils/languages.ts";
 import { NEEDS_PROCESSES, WRONG_ECHO } from "../utils/python-programs.ts";
 
 describe.skipIf(!canTest("python3"))("a Python program", () => {
-  it("moves to real time for an unsupported call, with one line that says why", async () => {
+  it("is rerun in real time for an unsupported call, with one line that says why", async () => {
     const folder = createProject({ "echo.py": NEEDS_PROCESSES + WRONG_ECHO });
     const { code, out } = await glomers(folder, "challenges", "1");
-    expect(out.match(/moves to real time.*/g)).toEqual([expect.stringMatching(/process/)]);
+    expect(out.match(/is rerun in real time.*/g)).toEqual([expect.stringMatching(/process/)]);
     expect(out).toContain('"wrong"');
     expect(code).toBe(exitCode.invalid);
   });

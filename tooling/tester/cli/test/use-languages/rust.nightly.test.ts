@@ -110,13 +110,13 @@ describe.runIf(isSupported)("a Cargo project", () => {
     expect(code).toBe(exitCode.valid);
   });
 
-  it("has no hooks in a run that moves to real time", async () => {
+  it("has no hooks in a run that is rerun in real time", async () => {
     const start = `std::process::Command::new("true").status().unwrap();
     let name = ["glomers", "attach", "hooks"].join(std::hint::black_box("_"));
     let executable = std::fs::read("/proc/self/exe").unwrap();
     assert!(!executable.windows(name.len()).any(|part| part == name.as_bytes()));`;
     const { out } = await glomers(createCrate(WRONG_ECHO.replace("// start", start)), "challenges", "1");
-    expect(out).toContain("moves to real time");
+    expect(out).toContain("is rerun in real time");
     expect(out).toContain('"wrong"');
   });
 
@@ -147,11 +147,11 @@ describe.runIf(isSupported)("a Cargo project", () => {
       /crate quanta/,
     ],
   ])(
-    "moves to real time for %s, with one line that says why, and no build in the owner's folder",
+    "is rerun in real time for %s, with one line that says why, and no build in the owner's folder",
     async (_what, files, reason) => {
       const folder = createCrate(WRONG_ECHO, files);
       const { code, out } = await glomers(folder, "challenges", "1");
-      expect(out.match(/moves to real time.*/g)).toEqual([expect.stringMatching(reason)]);
+      expect(out.match(/is rerun in real time.*/g)).toEqual([expect.stringMatching(reason)]);
       expect(out).toContain('"wrong"');
       expect(code).toBe(exitCode.invalid);
       expect(readdirSync(folder)).not.toContain("target");
@@ -177,9 +177,9 @@ describe.runIf(isSupported)("a Cargo project", () => {
       },
       /Only in virtual time/,
     ],
-  ])("moves to real time with the owner's own build if %s", async (_what, files, reason) => {
+  ])("is rerun in real time with the owner's own build if %s", async (_what, files, reason) => {
     const { code, out } = await glomers(createCrate(WRONG_ECHO, files), "challenges", "1");
-    expect(out.match(/moves to real time.*/g)).toEqual([expect.stringMatching(reason)]);
+    expect(out.match(/is rerun in real time.*/g)).toEqual([expect.stringMatching(reason)]);
     expect(out).toContain('"wrong"');
     expect(code).toBe(exitCode.invalid);
   });
@@ -200,26 +200,26 @@ describe.runIf(isSupported)("a Cargo project", () => {
       "challenges",
       "1",
     );
-    expect(out).toContain("This part moves to real time. Virtual time cannot write and run programs in");
+    expect(out).toContain("This part is rerun in real time. Virtual time cannot write and run programs in");
     expect(code).toBe(exitCode.invalid);
   });
 
-  it("moves to real time if the shim does not compile, which doctor tells too", async () => {
+  it("is rerun in real time if the shim does not compile, which doctor tells too", async () => {
     const env = wrapRustc('case "$*" in *glomers_shim*) echo "error: no linker" >&2; exit 1;; esac');
     const folder = createCrate(WRONG_ECHO);
     const { code, out } = await glomersInChild(env, folder, "challenges", "1");
-    expect(out).toMatch(/This part moves to real time\. Virtual time cannot compile .*error: no linker/);
+    expect(out).toMatch(/This part is rerun in real time\. Virtual time cannot compile .*error: no linker/);
     expect(code).toBe(exitCode.invalid);
     expect((await glomersInChild(env, folder, "doctor")).out).toContain("error: no linker");
     expect((await glomersInChild({}, folder, "doctor")).out).toMatch(/Rust .*has passed the self-test/);
   });
 
-  it("moves to real time if the shim does not load", async () => {
+  it("is rerun in real time if the shim does not load", async () => {
     const env = wrapRustc(
       'case "$*" in *glomers_shim*) for last; do :; done; echo damaged > "$last"; exit;; esac',
     );
     const { code, out } = await glomersInChild(env, createCrate(WRONG_ECHO), "challenges", "1");
-    expect(out).toContain("This part moves to real time. Virtual time has failed its self-test with Rust");
+    expect(out).toContain("This part is rerun in real time. Virtual time has failed its self-test with Rust");
     expect(code).toBe(exitCode.invalid);
   });
 

@@ -6,6 +6,6 @@ import type { RunName } from "./plan.ts";
  */
 export function nameRun(run: RunName): string {
   if (run === "official") return "official test";
-  if (run === "process") return "process run";
+  if (run === "process") return "check in real time";
   return run === "smoke" ? "first extra test" : `extra test "${run}"`;
 }

@@ -60,7 +60,7 @@ const delayed: AttemptFacts = { hasFailed: true, wait: "900 ms" };
 
 it.each<[what: string, first: Conditions, facts: AttemptFacts]>([
   [
-    "moves to real time",
+    "is rerun in real time",
     getFirstConditions("virtual", true),
     { hasFailed: true, realTimeNeed: { cause: "budget", reason: "too much" } },
   ],

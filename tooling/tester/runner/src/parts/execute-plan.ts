@@ -176,7 +176,7 @@ function announceMove({ notify }: PlanSettings, { planned, earlier }: PlaceInPla
 }
 
 function describeMove({ reason }: MoveReason): string {
-  return `moves to real time. ${escapeControls(reason)}`;
+  return `is rerun in real time. ${escapeControls(reason)}`;
 }
 
 export function listEvidence(executed: readonly ExecutedRun[]): readonly Evidence[] {

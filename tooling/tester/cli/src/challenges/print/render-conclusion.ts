@@ -86,7 +86,7 @@ export function renderFailedPart(
     lines.push(layOutOffer(`${MISSED_LIMIT} To skip to challenge ${skip.part.id}:`, skip.command, output));
   if (offersHint) lines.push(labelCommand("Hint", buildHintCommand(part), output));
   if (report?.wallClockDay) lines.push(labelCommand("Date", describeDate(report.wallClockDay), output));
-  if (report?.pageUrl) lines.push(labelCommand("Page", report.pageUrl, output));
+  if (report?.pageUrl) lines.push(labelCommand("HTML", report.pageUrl, output));
   if (report?.logs) lines.push(labelCommand("Logs", report.logs, output));
   if (report?.store) lines.push(labelCommand("More", buildCheckCommand(report.store), output));
   return ["", ...lines, renderAgain(seed, context)];

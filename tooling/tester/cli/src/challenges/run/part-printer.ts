@@ -171,5 +171,5 @@ function describeShortfalls({ screenShortfalls, environmentProblem }: Verdict): 
 function describePass(part: Part, { verdict, report: { store, pageUrl, logs } }: DecidedPart): string {
   const measures = describeMeasures(part, new Map(verdict.metrics)) || "passed";
   if (pageUrl === null) return `${measures}   ${store ?? ""}`.trimEnd();
-  return `${measures}\n  Page  ${pageUrl}${logs === undefined ? "" : `\n  Logs  ${logs}`}`;
+  return `${measures}\n  HTML  ${pageUrl}${logs === undefined ? "" : `\n  Logs  ${logs}`}`;
 }

@@ -236,7 +236,7 @@ function renderBriefly(
 
   const commandColumns = getCommandColumns(presentation);
   const fields = [...renderDate(judged, style.columns)];
-  if (page !== null) fields.push(renderCommand("Page", page));
+  if (page !== null) fields.push(renderCommand("HTML", page));
   fields.push(renderCommand("More", buildCheckCommand(store), commandColumns));
   fields.push(renderCommand("Again", judged.again, commandColumns));
   return { text: `${screen}\n\n${fields.join("\n")}`, reminder };

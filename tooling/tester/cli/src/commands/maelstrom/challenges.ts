@@ -57,7 +57,7 @@ export const maelstromChallenges = defineCommand({
   glomers maelstrom challenges 3d broadcast       one part; all parts of a package
   glomers maelstrom challenges 2 --summary summary.md --json results.json
 
-Each part has a folder in the store, with Maelstrom's output in output.log and the run in store/latest.
+Each part has a folder below --store, with Maelstrom's output in output.log and the run in store/latest.
 
 Exit codes:
   0 every part met its limits and targets   1 a part failed

@@ -52,7 +52,6 @@ Environment:
   GLOMERS_MAELSTROM         Maelstrom installation to use instead of the cached one: its folder or launcher
   GLOMERS_MAELSTROM_MIRROR  URL to use instead of https://github.com/jepsen-io/maelstrom/releases/download
   XDG_CACHE_HOME            cache folder (default: ~/.cache, or ~/Library/Caches on macOS)
-  LOCALAPPDATA              cache folder on Windows
 
 Exit codes:
   0 Maelstrom is installed   1 the installation failed and was rolled back   254 bad arguments   130 interrupted`,

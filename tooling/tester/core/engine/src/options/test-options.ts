@@ -223,7 +223,7 @@ export const runOptions = {
       (ms) => ms >= 0 && (Number.isSafeInteger(ms) || ms < 1),
       "Must be a non-negative integer, or a fraction below 1",
     ),
-    description: `mean latency between nodes in milliseconds; if omitted, at most ${DEFAULT_HOP_MS} in virtual time, unless the run is scripted`,
+    description: `mean latency between nodes in milliseconds; without this option or a script, virtual time adds up to ${DEFAULT_HOP_MS} ms to the default`,
   }),
   latencyDistribution: option({
     flags: "--latency-dist <d>",
@@ -247,7 +247,7 @@ export const runOptions = {
     flags: "--nemesis-interval <s>",
     fallback: "10",
     parse: positiveNumber,
-    description: "mean time between faults in seconds",
+    description: "mean length in seconds of each period with or without a fault",
   }),
   faults: option({
     ...FAULTS_GROUP,
@@ -319,7 +319,7 @@ export const runOptions = {
       (value) => Number.isInteger(value) && value >= 0 && value <= MAX_PREEMPT_MS,
       `Must be an integer from 0 to ${MAX_PREEMPT_MS}`,
     ),
-    description: `with --module, pause the goroutines or threads of a Go, Python or Rust program for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 for parts with performance limits`,
+    description: `with --module, pause the goroutines or threads of a Go, Python or Rust program for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, but 0 in explore and in parts with performance limits`,
   }),
   script: repeated({
     ...FAULTS_GROUP,

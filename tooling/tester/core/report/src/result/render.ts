@@ -128,7 +128,7 @@ function describeFinding({ headline, cause, steps, quotes }: ResultFinding): str
 
 function describeRun({ busy, condition, program, page, again }: ReportedTest): string {
   const name = program && [program.name, ...program.args].join(" ");
-  return listAttributes({ Busy: busy, "To pass": condition?.text, Program: name, Page: page, Again: again })
+  return listAttributes({ Busy: busy, "To pass": condition?.text, Program: name, HTML: page, Again: again })
     .map(([label, value]) => `${label}: ${value}`)
     .join("\n");
 }

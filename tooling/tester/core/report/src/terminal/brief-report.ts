@@ -1,3 +1,4 @@
+/** Renders the report of a failed run on one screen. */
 import type { RunResult } from "@gossip-glomers/engine";
 import { listBriefFindings, listFindings } from "../summary/run-summary.ts";
 import { addEnding, renderClosingLine } from "./run-ending.ts";

@@ -141,7 +141,7 @@ function renderHintFields(
   if (citesOperations && checked.config.origin !== "bare history")
     fields.push(renderField("Numbers", explainOperationNumbers(checked), columns));
   if (options.lacksPage === true && (first?.story.others.length ?? 0) > 0)
-    fields.push(renderField("Page", "To write the HTML report, add --page to glomers check.", columns));
+    fields.push(renderField("HTML", "To write the HTML report, add --page to glomers check.", columns));
   if (options.debugCommand !== null) fields.push(renderField("Debug", options.debugCommand));
   return fields;
 }

@@ -1,3 +1,7 @@
+/**
+ * Renders the last lines of a run's report. Scripts look for Maelstrom's closing line (MAELSTROM.md 1.2), so
+ * the report ends with that line whenever it is accurate.
+ */
 import type { RunResult } from "@gossip-glomers/engine";
 import { listFindings } from "../summary/run-summary.ts";
 import { renderLead } from "./findings.ts";

@@ -1,3 +1,4 @@
+/** Renders the labelled fields that close a report: the date, the files, and the command that repeats it. */
 import type { RunResult } from "@gossip-glomers/engine";
 import { DEFAULT_COLUMNS } from "./style.ts";
 import { renderCommand, renderField } from "./text.ts";
@@ -20,7 +21,7 @@ export function describeDate(wallClockDay: string): string {
 /** Names the run's HTML report and its nodes' logs, if the caller has them. */
 export function renderFileFields(page: string | null, logs: string | undefined): readonly string[] {
   const fields: string[] = [];
-  if (page !== null) fields.push(renderField("Page", page));
+  if (page !== null) fields.push(renderField("HTML", page));
   if (logs !== undefined) fields.push(renderField("Logs", logs));
   return fields;
 }

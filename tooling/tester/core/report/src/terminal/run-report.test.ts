@@ -314,7 +314,7 @@ describe("renderBriefReport", () => {
   stdout: got an echo
   stdout: \\u001b[2J\\u0007
 
-Page        file:///page.html
+HTML        file:///page.html
 More        glomers check store/echo/20260101T000000.000Z
 Again       glomers test -w echo --bin ./echo.py --seed 7
 

@@ -1,3 +1,7 @@
+/**
+ * Renders the full report of a run that has just ended: the verdict, its evidence, statistics, and what to do
+ * next. `brief-report.ts` has the form that fits on one screen.
+ */
 import { describeUnforwardedError, preferWholeRun } from "@gossip-glomers/diagnostics";
 import type { RunResult } from "@gossip-glomers/engine";
 import type { RunCode } from "@gossip-glomers/trace";

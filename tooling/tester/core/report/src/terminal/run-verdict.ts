@@ -1,3 +1,4 @@
+/** Renders the verdict that opens a run's report. */
 import { phrase } from "@gossip-glomers/diagnostics";
 import type { RunResult } from "@gossip-glomers/engine";
 import { formatSeconds, pluralize } from "../format.ts";

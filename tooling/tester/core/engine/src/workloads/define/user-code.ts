@@ -154,14 +154,14 @@ export function explainThrown(
 ): WorkloadError {
   if (cause instanceof ForbiddenCall) {
     const advice = `With it, a seed would not repeat its run. ${SEEDED_ALTERNATIVES}`;
-    return createWorkloadError(locate, { part, problem: `calls ${cause.call}`, notes: [advice], cause });
+    return createWorkloadError(locate, { role, part, problem: `calls ${cause.call}`, notes: [advice], cause });
   }
   if (part.length > 0 && isMutationError(cause)) {
     const problem = "changes one of its arguments";
     const advice =
       "Arguments are used again, so they are frozen. Change a copy: [...list, item], { ...object, key: value }, " +
       "list.toSorted() or new Map(map).set(key, value).";
-    return createWorkloadError(locate, { part, problem, notes: [...notes, advice], cause });
+    return createWorkloadError(locate, { role, part, problem, notes: [...notes, advice], cause });
   }
   const thrown = cause instanceof Error ? `${cause.name}: ${cause.message}` : quote(cause);
   return createWorkloadError(locate, { role, part, problem: `threw ${thrown}`, notes, cause });

@@ -67,7 +67,7 @@ function describeLogs(untimedLogs: readonly NodeLog[] | null, lines: readonly Lo
   const origin = "What each node wrote to stderr. Maelstrom does not record when.";
   const omittedCount = sum(untimedLogs, (log) => log.totalLines - log.lines.length);
   if (omittedCount === 0) return origin;
-  return `${origin} The page omits ${pluralize(omittedCount, "early line")}: see the run’s node-logs folder.`;
+  return `${origin} This report omits ${pluralize(omittedCount, "early line")}: see the run’s node-logs folder.`;
 }
 
 /** As in the terminal, colours are removed, and other control characters become visible escapes. */
