@@ -45,7 +45,9 @@ function App(): JSX.Element {
       <Page data={data} trace={trace} selection={selection} onSelect={select}>
         {failure !== null && <FailureNotice name="The timeline, messages and logs" error={failure} />}
         {!hasTrace && (
-          <p class="after">This run is too large for this report to include its timeline, messages and logs.</p>
+          <p class="after">
+            This run is too large for this report to include its timeline, messages and logs.
+          </p>
         )}
       </Page>
     </Highlighter.Provider>

@@ -61,6 +61,7 @@ export function computeCoverage(run: Run, routes: ValueRoutes, allNodes: readonl
 export function describeUnexplained({ value, missingOn }: ValueCoverage): Headline {
   return {
     headline: `Value ${value} is missing on ${joinWithAnd(missingOn)}.`,
-    because: "This value has no diagram, because this report explains only some cases. The timeline follows it.",
+    because:
+      "This value has no diagram, because this report explains only some cases. The timeline follows it.",
   };
 }

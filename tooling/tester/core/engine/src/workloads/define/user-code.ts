@@ -154,7 +154,13 @@ export function explainThrown(
 ): WorkloadError {
   if (cause instanceof ForbiddenCall) {
     const advice = `With it, a seed would not repeat its run. ${SEEDED_ALTERNATIVES}`;
-    return createWorkloadError(locate, { role, part, problem: `calls ${cause.call}`, notes: [advice], cause });
+    return createWorkloadError(locate, {
+      role,
+      part,
+      problem: `calls ${cause.call}`,
+      notes: [advice],
+      cause,
+    });
   }
   if (part.length > 0 && isMutationError(cause)) {
     const problem = "changes one of its arguments";
