@@ -48,7 +48,7 @@ it("leads from an empty node through a failure and a pass to the next challenge"
   const failed = await follow(created.next);
   const [, ending] = failed.out.split(toPattern(stateVerdict("1", "smoke")));
   expect(ending, failed.out).toMatch(
-    /^.*\n(.*\n)?Hint .*\nPage .*\nMore .*\nAgain {3}glomers challenges 1 --seed \d+\n$/,
+    /^.*\n(.*\n)?Hint .*\nHTML .*\nMore .*\nAgain {3}glomers challenges 1 --seed \d+\n$/,
   );
 
   copyFileSync(join(await create("solved"), "node.mjs"), join(cwd, "node.mjs"));

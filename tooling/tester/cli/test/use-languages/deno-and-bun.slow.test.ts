@@ -70,7 +70,8 @@ it("`challenges` finds the node, and names the line of its mistake", async () =>
   const { code, out } = await glomers(folder, "challenges", "1", "--json");
   const [{ program, findings }] = JSON.parse(out).tests;
   expect([code, program.kind]).toEqual([exitCode.invalid, "module"]);
-  expect(findings[0]).toMatchObject({ file: "echo.ts", line: expect.any(Number) });
+  const line = node.split("\n").findIndex((text) => text.includes("return reply(message)")) + 1;
+  expect(findings[0]).toMatchObject({ file: "echo.ts", line });
 });
 
 /**

@@ -128,8 +128,14 @@ describe("a wrong reply has the lines of the source", () => {
     expect(code).toBe(1);
 
     const reply = readEvents(directory).findLast(({ kind }) => kind === "send");
-    expect(reply).toMatchObject({ source: { file: "src/main.ts", line: 8 } });
     const { sources, executions } = JSON.parse(directory.readCurrentRun("code.json"));
+    // The unbundled server's nodes are isolated, so only the recording has the line of a returned reply.
+    if (source === SERVER && bundle === "no") {
+      const returned = { file: "src/main.ts", line: 10, returnsReply: true };
+      expect(executions[0].lines).toContainEqual(expect.objectContaining(returned));
+    } else {
+      expect(reply).toMatchObject({ source: { file: "src/main.ts", line: 8 } });
+    }
     expect(sources).toEqual([{ file: "src/main.ts", text: source }]);
     const line = source.split("\n").findIndex((text) => text.includes("const echo")) + 1;
     const assignment = { file: "src/main.ts", line, values: [expect.objectContaining({ name: "echo" })] };

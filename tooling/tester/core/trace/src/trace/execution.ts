@@ -140,8 +140,8 @@ export type ExecutedLine = SourceLocation & {
   /** Set if the line is an `if` whose condition was false. */
   readonly isFalse?: boolean;
   /**
-   * Set if the handler returned here, and its caller sent the reply. The trace attributes the reply to a
-   * different line, or to none.
+   * Set if this line produced a reply that the trace attributes to a different line, or to none. Usually the
+   * handler returned here, and its caller sent the reply.
    */
   readonly returnsReply?: boolean;
   /** How long the line waited, for example for a lock, a reply or a timer. */
