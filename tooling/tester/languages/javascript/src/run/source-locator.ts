@@ -119,15 +119,8 @@ export class SourceLocator {
     // A reply without a caller was returned by its handler. The remaining frames belong to the dispatcher.
     if (caller === undefined && requestType !== undefined) return undefined;
     // For any other message, a helper's line is better than none.
-    const ownFrame = caller ?? findWriter(frames);
-    return ownFrame && toLocation(ownFrame);
-  }
-
-  /** Returns the user's line that is writing a message now, even if it writes every type of message. */
-  locateWriter(): SourceLocation | undefined {
-    // The caller is deep inside the simulator, so the user's frames may lie beyond the usual limit.
-    const writer = findWriter(this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY)));
-    return writer && toLocation(writer);
+    const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ isDependency }) => !isDependency);
+    return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
 
   /**
@@ -254,11 +247,6 @@ function findCaller(
     if (name !== "" || frame.file !== frames[0]?.file) break;
   }
   return caller;
-}
-
-/** Returns the innermost user frame that is not a forwarder, or else the outermost user frame. */
-function findWriter(frames: readonly Frame[]): Frame | undefined {
-  return findCaller(frames) ?? frames.findLast(({ isDependency }) => !isDependency);
 }
 
 /** Returns a function's name without the import prefix that V8 infers from compiled code. */
