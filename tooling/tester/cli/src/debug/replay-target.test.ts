@@ -62,9 +62,9 @@ test("the receiver of a service's error is blamed, not the service", () => {
 });
 
 test("a node that mishandles a correct message is blamed, not its sender", () => {
-  const told = { node: "n1", to: "n0", arrives: 1, isRootCause: true };
-  expect(findBlamedNode([{ ...finding(told), node: "n0" }], nodes)).toBe("n0");
-  expect(findBlamedNode([finding(told)], nodes)).toBe("n1");
+  const message = { node: "n1", to: "n0", arrives: 1, isRootCause: true };
+  expect(findBlamedNode([{ ...finding(message), node: "n0" }], nodes)).toBe("n0");
+  expect(findBlamedNode([finding(message)], nodes)).toBe("n1");
 });
 
 test("the node that the reason names is blamed, not the one whose reply shows the effect", () => {

@@ -15,7 +15,7 @@ export interface PartTask {
   readonly isOfficialOnly: boolean;
   /** True with `--virtual`. Runs then stay in virtual time, even if we cannot judge them there. */
   readonly isVirtualOnly: boolean;
-  /** What may run at the same time as one of this part's runs. */
+  /** The other clusters that may run at the same time as one of this part's runs. */
   readonly overlapsWith: Overlap;
   readonly store: string;
   /**

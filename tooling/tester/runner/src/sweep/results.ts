@@ -15,7 +15,7 @@ import type { PassedRun } from "../run/worker-jobs.ts";
 import { measureLongestPause } from "./short-endings.ts";
 import { type SweepWarning, Tally } from "./tally.ts";
 
-/** What the sweep does with a run. Every run that is printed is also stored. */
+/** The action that the sweep takes for a run. Every run that is printed is also stored. */
 export type Disposition = "discard" | "store" | "print";
 
 /** Summarises a valid run that has no failure cause. Returns null for any other run. */

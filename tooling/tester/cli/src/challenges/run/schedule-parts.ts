@@ -20,7 +20,7 @@ import { StatusBoard } from "./status-board.ts";
  */
 const LARGE_CLUSTER_NODES = 10;
 
-/** What the scheduler provides to a running part. */
+/** The services that the scheduler provides to a running part. */
 export interface PartSlot extends Pick<PartContext, "waitUntilAlone"> {
   readonly overlapsWith: Overlap;
   readonly onProgress: ProgressListener;
