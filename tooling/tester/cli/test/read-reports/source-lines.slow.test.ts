@@ -87,6 +87,54 @@ test("the report, the JSON and the stored run name the line, and the page gets i
   expect(json.out).toMatch(new RegExp(`"file": ?"server.js",\\s*"line": ?${findLine("read")}\\b`));
 });
 
+/** Every node counts from 1, so the IDs collide. */
+const BUILD_REPLY = `const msg = JSON.parse(line);
+  const body = { type: msg.body.type + "_ok", in_reply_to: msg.body.msg_id };
+  if (msg.body.type === "generate") body.id = ++count;`;
+
+const SHARED_PRELUDE = `import { createInterface } from "node:readline";
+let count = 0;
+function send({ src, dest }, body) {
+  console.log(JSON.stringify({ src: dest, dest: src, body }));
+}`;
+
+const onLine = (ending: string): string => `createInterface({ input: process.stdin }).on("line", (line) => {
+  ${BUILD_REPLY}
+  ${ending} // cited
+});`;
+
+const AWAITED_ANSWER = `async function answer(line) {
+  ${BUILD_REPLY}
+  await new Promise((resolve) => { setTimeout(resolve, 5); });
+  return JSON.stringify({ src: msg.dest, dest: msg.src, body }); // cited
+}
+createInterface({ input: process.stdin }).on("line", async (line) => {
+  console.log(await answer(line));
+});`;
+
+const BLOCKING_LOOP = `import { readSync } from "node:fs";
+const buffer = Buffer.alloc(65536);
+for (let length; (length = readSync(0, buffer)) > 0; ) {
+  for (const line of buffer.toString("utf8", 0, length).trim().split("\\n")) {
+    ${BUILD_REPLY}
+    send(msg, body); // cited
+  }
+}`;
+
+test.each([
+  ["calls a helper", onLine("send(msg, body);")],
+  ["calls a helper from a timer", onLine("setTimeout(() => send(msg, body), 5);")],
+  ["awaits the reply that it writes", AWAITED_ANSWER],
+  ["reads stdin synchronously", BLOCKING_LOOP],
+])("if one function builds every reply, a finding cites it when the program %s", async (_, program) => {
+  const source = `${SHARED_PRELUDE}\n${program}`;
+  const directory = writeModule("node.js", source);
+  const args = "-w unique-ids --module node.js --node-count 2 --time-limit 2 --seed 1 --json";
+  const { out } = await glomers(directory.path, "test", ...args.split(" "));
+  const line = source.split("\n").findIndex((text) => text.endsWith("// cited")) + 1;
+  expect(JSON.parse(out).tests[0].findings[0]).toMatchObject({ file: "node.js", line });
+});
+
 const WRAPPING_COUNTER = `let count = 0;
 export function nextId() {
   count = (count + 1) % 3;

@@ -103,8 +103,9 @@ export class SourceLocator {
   /**
    * Returns the line that is sending a message now.
    * @param type - the type in the message's body, if it is known
+   * @param isRecordable - whether a replay can record the process, and so find the line that returned a reply
    */
-  locateSender(type: string | null, history: CallHistory): SourceLocation | undefined {
+  locateSender(type: string | null, history: CallHistory, isRecordable = true): SourceLocation | undefined {
     const frames = this.#captureFrames();
     // A library may send a request long after the user's call, so look further up the stack.
     const isRequest = type !== null && type !== "error" && !type.endsWith("_ok");
@@ -117,8 +118,8 @@ export class SourceLocator {
     const frameWithTypeLiteral = frames.find((frame) => this.#hasTypeLiteral(frame, type));
     const caller = frameWithTypeLiteral ?? findCaller(frames, shared, requestType);
     // A reply without a caller was returned by its handler. The remaining frames belong to the dispatcher.
-    if (caller === undefined && requestType !== undefined) return undefined;
-    // For any other message, a helper's line is better than none.
+    if (caller === undefined && requestType !== undefined && isRecordable) return undefined;
+    // Otherwise, a helper's line is better than none.
     const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ isDependency }) => !isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
